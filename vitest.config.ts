@@ -11,8 +11,6 @@ const V8_FLAGS = [
   '--max-semi-space-size=64',
   '--single-threaded-gc',
   '--max-inlined-bytecode-size-cumulative=100',
-  // Later versions of V8 reject this flag.
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=500000'] : []),
 ];
 
 /** A process that has run many different simulations becomes several times slower. Each project gets new processes. */
@@ -33,7 +31,7 @@ const project = (name: string, files: string, without: readonly string[] = []): 
   root: bundles ?? import.meta.dirname,
   resolve: { alias: testAliases },
   plugins: [{ name: 'test-window', enforce: 'pre', transform: (text) => ({ code: withTestWindow(text), map: null }) }],
-  esbuild: bundles === undefined && { target: 'node20' },
+  ...(bundles !== undefined && { oxc: false as const }),
   test: {
     name,
     include: [files],

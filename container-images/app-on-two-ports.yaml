@@ -1,5 +1,6 @@
 # Has one port for its users and one for its metrics. Exercises about network policies use it.
 image: ahmet/app-on-two-ports
+describedTags: [latest]
 sizeMB: 10
 ports: [8000, 5000]
 startTime: 50ms

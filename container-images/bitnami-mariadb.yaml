@@ -8,9 +8,10 @@ server:
   - -c
   - >-
     copied=${MYSQL_MASTER_ROOT_PASSWORD:-$MARIADB_MASTER_ROOT_PASSWORD};
-    [ -z "$copied" ] || export MYSQL_ROOT_PASSWORD="$copied"; exec mysqld --datadir /bitnami/mariadb/data
+    [ -z "$copied" ] || export MYSQL_ROOT_PASSWORD="$copied"; exec mysqld --port="${MARIADB_PORT_NUMBER:-3306}" --datadir /bitnami/mariadb/data
 protocol: tcp
 ports: [3306]
+configuredBy: [MARIADB_PORT_NUMBER]
 startTime: 6s
 memory: 90Mi
 stop: { after: 1s }

@@ -5,6 +5,7 @@ sizeMB: 270
 server: [sh, /opt/bitnami/scripts/mongodb/run.sh]
 protocol: tcp
 ports: [27017]
+configuredBy: [MONGODB_PORT_NUMBER]
 startTime: 1500ms
 memory: 60Mi
 executables: [/opt/bitnami/scripts/mongodb/run.sh, /opt/bitnami/scripts/mongodb/entrypoint.sh]
@@ -22,7 +23,7 @@ files:
     [ ! -f "$MONGODB_ROOT_PASSWORD_FILE" ] || MONGODB_ROOT_PASSWORD=$(cat "$MONGODB_ROOT_PASSWORD_FILE")
     [ -z "$MONGODB_ROOT_PASSWORD" ] ||
       export MONGO_INITDB_ROOT_USERNAME="${MONGODB_ROOT_USER:-root}" MONGO_INITDB_ROOT_PASSWORD="$MONGODB_ROOT_PASSWORD"
-    exec mongod --bind_ip_all --dbpath /bitnami/mongodb
+    exec mongod --bind_ip_all --port "$MONGODB_PORT_NUMBER" --dbpath /bitnami/mongodb
 logs:
   - { after: 1490ms, line: '{"t":{"$date":"{iso}"},"s":"I","c":"NETWORK","msg":"Waiting for connections","attr":{"port":27017}}' }
 data: { folder: /bitnami/mongodb, setOnce: [MONGODB_ROOT_USER, MONGODB_ROOT_PASSWORD] }

@@ -7,9 +7,11 @@ server:
   - -c
   - >-
     export POSTGRES_PASSWORD="${POSTGRESQL_PASSWORD:-$POSTGRES_PASSWORD}" POSTGRES_USER="${POSTGRESQL_USERNAME:-${POSTGRES_USER:-postgres}}"
-    POSTGRES_DB="${POSTGRESQL_DATABASE:-${POSTGRES_DATABASE:-${POSTGRES_DB:-postgres}}}" PGDATA="${POSTGRESQL_DATA_DIR:-${PGDATA:-/bitnami/postgresql/data}}"; exec postgres
+    POSTGRES_DB="${POSTGRESQL_DATABASE:-${POSTGRES_DATABASE:-${POSTGRES_DB:-postgres}}}" PGDATA="${POSTGRESQL_DATA_DIR:-${PGDATA:-/bitnami/postgresql/data}}"
+    PGPORT="${POSTGRESQL_PORT_NUMBER:-5432}"; exec postgres
 protocol: tcp
 ports: [5432]
+configuredBy: [POSTGRESQL_PORT_NUMBER]
 startTime: 2500ms
 memory: 16Mi
 stop: { after: 300ms }

@@ -2,9 +2,10 @@
 image: bitnami/redis
 aliases: [bitnamilegacy/redis]
 sizeMB: 60
-server: [sh, -c, 'exec redis-server --dir /bitnami/redis/data --requirepass "$REDIS_PASSWORD"']
+server: [sh, -c, 'exec redis-server --port "${REDIS_PORT_NUMBER:-6379}" --dir /bitnami/redis/data --requirepass "$REDIS_PASSWORD"']
 protocol: tcp
 ports: [6379]
+configuredBy: [REDIS_PORT_NUMBER]
 startTime: 300ms
 memory: 5Mi
 executables: [/opt/bitnami/scripts/redis/run.sh]

@@ -1,5 +1,6 @@
 # Logs what invented users do. The exercises of a course about Kubernetes look for a user who cannot log in.
 image: kodekloud/event-simulator
+describedTags: [latest]
 sizeMB: 30
 ports: []
 startTime: 100ms

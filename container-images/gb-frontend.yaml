@@ -1,5 +1,6 @@
 # The web page of the guestbook example. It keeps the entries in Redis, as text with commas.
 image: gcr.io/google-samples/gb-frontend
+describedTags: [v4, v5]
 aliases: [gcr.io/google_samples/gb-frontend, us-docker.pkg.dev/google-samples/containers/gke/gb-frontend]
 sizeMB: 150
 ports: [80]

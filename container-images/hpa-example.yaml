@@ -1,5 +1,6 @@
 # A page of PHP that computes for a while before it answers, for autoscalers.
 image: registry.k8s.io/hpa-example
+describedTags: [latest]
 aliases: [k8s.gcr.io/hpa-example, gcr.io/google_containers/hpa-example, gcr.io/google-containers/hpa-example]
 sizeMB: 190
 ports: [80]

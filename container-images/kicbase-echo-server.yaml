@@ -1,6 +1,7 @@
 # Names the pod that has answered. The documentation of minikube uses it.
 # Simplified: it does not return the headers of the request.
 image: kicbase/echo-server
+describedTags: ["1.0"]
 aliases: [jmalloc/echo-server]
 sizeMB: 5
 ports: [8080]

@@ -9,6 +9,7 @@ server: [mysqld]
 protocol: tcp
 ports: [3306, 33060]
 configuredBy: [/etc/mysql, /etc/my.cnf]
+optionFiles: [/etc/my.cnf, /etc/mysql/my.cnf, /etc/mysql/conf.d/*.cnf]
 startTime: 9s
 memory: 100Mi
 stop: { after: 1500ms }
@@ -57,6 +58,13 @@ conditions:
       {iso} 0 [ERROR] [MY-000067] [Server] unknown variable '{word}'.
       {iso} 0 [ERROR] [MY-010119] [Server] Aborting
     cause: "MySQL 8.3 has removed the option {option}, and this is version {version}"
+    repair: Remove the option, or use the tag 8.0
+  - when: { from: "8.4", option: ["--binlog-transaction-dependency-tracking*", --skip-ssl, --ssl, "--ssl=*"] }
+    after: 900ms
+    log: |-
+      {iso} 0 [ERROR] [MY-000067] [Server] unknown variable '{word}'.
+      {iso} 0 [ERROR] [MY-010119] [Server] Aborting
+    cause: "MySQL 8.4 has removed the option {option}, and this is version {version}"
     repair: Remove the option, or use the tag 8.0
   - when: { from: "9", option: ["--mysql-native-password*"] }
     after: 900ms

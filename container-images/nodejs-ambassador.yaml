@@ -1,6 +1,7 @@
 # Calls an echo service on the internet for the other containers of its pod, at most five times in 15 minutes. Here the image contains
 # that service, because the simulated internet does not have it.
 image: bmuschko/nodejs-ambassador
+describedTags: ["1.0.0"]
 ports: [8081]
 startTime: 300ms
 memory: 20Mi

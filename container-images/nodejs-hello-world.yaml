@@ -1,5 +1,6 @@
 # Returns a greeting. Exercises about probes, Services and Ingresses use it.
 image: bmuschko/nodejs-hello-world
+describedTags: ["1.0.0"]
 ports: [3000]
 startTime: 300ms
 memory: 20Mi

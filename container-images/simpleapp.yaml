@@ -1,5 +1,6 @@
 # Returns the name of its pod. Exercises about Services use it.
 image: dgkanatsios/simpleapp
+describedTags: [latest]
 ports: [8080]
 startTime: 300ms
 memory: 20Mi

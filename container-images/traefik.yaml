@@ -46,9 +46,6 @@ startTime: 300ms
 memory: 20Mi
 executables: [traefik, /entrypoint.sh]
 contents: busybox
-# Only histories of generation 6 and earlier show this page.
-page: |
-  404 page not found
 logs:
   - { after: 200ms, line: "{iso} INF Traefik version 3 built" }
   - { after: 290ms, line: "{iso} INF Starting provider aggregator *aggregator.ProviderAggregator" }

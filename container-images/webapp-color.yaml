@@ -1,5 +1,6 @@
 # A page whose background has the colour of the variable APP_COLOR. The exercises of a course about Kubernetes use it.
 image: kodekloud/webapp-color
+describedTags: [latest]
 sizeMB: 30
 ports: [8080]
 startTime: 500ms

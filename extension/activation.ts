@@ -60,37 +60,25 @@ import { KubernetesVersion } from './project/kubernetes-version.ts';
 import { chooseClusterFor } from './lessons/own-file.ts';
 import { Rejections } from './window/rejections.ts';
 import { offerCluster } from './commands/cluster/cluster-offer.ts';
-import { idsOf } from './commands/palette/row-menus.ts';
 import { needsCluster } from './commands/palette/pickers.ts';
 import { createLayoutLoader } from './layout/layout-loader.ts';
 import { loadTour } from './tour/load-tour.ts';
-import { tourPageType } from './window/registry.ts';
+import { untilClusterIsBack } from './lab/returning-cluster.ts';
+import { SeenVersions } from './editor/seen-versions.ts';
+import { LogTerminals } from './pods/log-terminals.ts';
+import { appPageType, tourPageType } from './window/registry.ts';
 import { watchDoubledErrors } from './editor/doubled-errors.ts';
 
+const HOST_BUNDLE = 'dist/host/node.cjs';
+
 export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCourse, arrangement?: Arrangement): App {
-  const file = (name: string): string => shippedPath(extension, `dist/${name}`);
-  const lab = new LabClient(file('host/node.cjs'), () => vscode.workspace.isTrusted);
-  const [api, log] = [new LabKubeApi(lab), createLog()];
-  const [store, mapper] = [new LiveStore(api), new RestMapper(api)];
-  const reader = new ManifestClient(file('extension/manifest-worker.cjs'));
-  const manifests = new Manifests(reader);
-  const files = new WorkspaceFiles(reader);
-  const kubernetes = new KubernetesVersion(lab, reader, files);
-  const refusals = new Refusals(reader, manifests, lab);
-  const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
-  const diffs = new DiffDocuments(columns);
-  const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
-  const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes });
-  const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
-  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, log: (...lines) => log.append(...lines) });
-  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
-  const continueLesson = (noted: unknown): Promise<void> => app.course.load().continue(noted);
-  const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
+  const { cluster, editor, files, log } = createCoreServices(extension, () => app, arrangement);
+  const { lab, keeper, starter, mapper, store, addresses } = cluster;
+  const { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView } = editor;
   const ensureCluster = (): Promise<boolean> => starter.ensure();
   const terminals = new Terminals({ extension, lab, keeper, columns, ensureCluster, confirm: (question) => app.confirm(question) });
   const sources = new SourceLoader(() => app);
-  const cluster = { lab, keeper, starter, api, mapper, store, terminals, addresses, verdicts: new ClusterVerdicts(lab, clusterView) };
-  const editor = { kubernetes, reader, manifests, refusals, sources, documents, liveFiles, diffs, columns, clusterView };
+  const verdicts = new ClusterVerdicts(lab, clusterView);
   const rejections = new Rejections(lab, clusterView, { columns, showLog: () => log.show() });
   const results = new FolderResults({ lab, store, clusterView, columns, sources });
   const applying = { rejections, results, standInChoices: new Map(), leftovers: new Leftovers(() => app), lensProviders: [] };
@@ -101,7 +89,10 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     ...cluster,
     ...editor,
     ...applying,
-    projects: new ProjectWorker(file('host/node.cjs'), kubernetes),
+    terminals,
+    verdicts,
+    sources,
+    projects: new ProjectWorker(shippedPath(extension, HOST_BUNDLE), kubernetes),
     namespaces: new CurrentNamespace(lab),
     debug: new DebugSupport(() => app, lab, manifests),
     course: new CourseLoader(loadCourse, () => app),
@@ -112,6 +103,7 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     sentManifests: new Emitter(),
     log: (...lines) => log.append(...lines),
     showLog: () => log.show(),
+    logTerminals: new LogTerminals({ ...cluster, extension, terminals }),
     ensureCluster,
     chooseClusterFor: (uri) => chooseClusterFor(app, uri),
     confirm,
@@ -129,20 +121,46 @@ export function createApp(extension: vscode.ExtensionContext, loadCourse: LoadCo
     vscode.Disposable.from(lab, starter, keeper, terminals, addresses, log, reader, refusals, diffs, kubernetes),
     vscode.Disposable.from(columns, documents, liveFiles, clusterView, app.course, app.debug, warnings, app.projects, app.manual),
     ...createViews(app, new KindNotes(lab), files),
-    vscode.Disposable.from(manifests, registerLinkHandler()),
+    vscode.Disposable.from(manifests, app.logTerminals, registerLinkHandler()),
     ...(arrangement === undefined ? [createReturningTerminal(app)] : []),
     ...registerCommands(app, commands),
   );
   sources.start();
   manifests.start();
+  void app.logTerminals.reopen();
   return app;
 }
 
 export function registerCommands<Services extends App>(app: Services, all: readonly Command<Services>[]): readonly vscode.Disposable[] {
   app.commands.push(...all);
-  return all.flatMap((command) =>
-    idsOf(command.id).map((id) => vscode.commands.registerCommand(id, (...args: unknown[]) => runCommand(app, command, args))),
-  );
+  return all.map((command) => vscode.commands.registerCommand(command.id, (...args: unknown[]) => runCommand(app, command, args)));
+}
+
+/** The services that most others need: the cluster with its start, and the documents that show its objects. */
+function createCoreServices(extension: vscode.ExtensionContext, app: () => App, arrangement: Arrangement | undefined) {
+  const lab = new LabClient(shippedPath(extension, HOST_BUNDLE), () => vscode.workspace.isTrusted);
+  const [api, log] = [new LabKubeApi(lab), createLog()];
+  const [store, mapper] = [new LiveStore(api), new RestMapper(api)];
+  const reader = new ManifestClient(shippedPath(extension, 'dist/extension/manifest-worker.cjs'));
+  const manifests = new Manifests(reader);
+  const files = new WorkspaceFiles(reader);
+  const kubernetes = new KubernetesVersion(lab, reader, files);
+  const refusals = new Refusals(reader, manifests, lab);
+  const columns = arrangement?.columns ?? new EditorColumns(extension.workspaceState);
+  const diffs = new DiffDocuments(columns);
+  const addresses = new ServiceAddresses(lab, () => host.hasPorts && vscode.workspace.isTrusted);
+  const untilBack = (): Promise<void> => clusterIsBack;
+  const documents = new ObjectDocuments({ api, store, reader, lab, columns, addresses, kubernetes, untilBack });
+  const clusterView = new ClusterView({ extension, lab, documents, columns, addresses, reader, manifests });
+  const seenVersions = new SeenVersions(extension.workspaceState);
+  const liveFiles = new LiveFiles({ api, store, reader, refusals, diffs, columns, seenVersions, untilBack, log: log.append.bind(log) });
+  const keeper = new ClusterKeeper(lab, extension, (line) => log.append(line));
+  const continueLesson = (noted: unknown): Promise<void> => app().course.load().continue(noted);
+  const starter = createClusterStarter({ lab, keeper, kubernetes, log: (line) => log.append(line), continueLesson });
+  const clusterIsBack: Promise<void> = untilClusterIsBack(starter.continued, lab, store);
+  const cluster = { lab, keeper, starter, api, mapper, store, addresses, clusterIsBack };
+  const editor = { kubernetes, reader, manifests, refusals, documents, liveFiles, diffs, columns, clusterView };
+  return { cluster, editor, files, log };
 }
 
 /** Everything that the user sees, besides the cluster view and the status bar. */
@@ -171,6 +189,9 @@ function createViews(app: App, notes: KindNotes, files: WorkspaceFiles): readonl
     lab.onNewCluster(() => app.standInChoices.clear()),
     vscode.window.registerWebviewPanelSerializer(tourPageType, {
       deserializeWebviewPanel: async (panel) => (await loadTour(app)).restore(panel),
+    }),
+    vscode.window.registerWebviewPanelSerializer(appPageType, {
+      deserializeWebviewPanel: async (panel) => (await import('./app-page/app-panel.ts')).restoreAppPage(app, panel),
     }),
   ];
 }

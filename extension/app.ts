@@ -23,6 +23,7 @@ import type { SentManifests } from './lessons/services.ts';
 import type { LinkSupport } from './links/link-support.ts';
 import type { ManualPanel } from './manual/manual-panel.ts';
 import type { Question } from './notifications.ts';
+import type { LogTerminals } from './pods/log-terminals.ts';
 import type { ProjectWorker } from './project/project-worker.ts';
 import type { FolderResults } from './project/result/folder-results.ts';
 import type { SourceSupport } from './sources/source-support.ts';
@@ -73,6 +74,9 @@ export interface App {
   readonly sources: SourceSupport;
   readonly verdicts: ClusterVerdicts;
   readonly terminals: Terminals;
+  readonly logTerminals: LogTerminals;
+  /** Resolves when the cluster that ran before a reload is back. Restored tabs wait for it. */
+  readonly clusterIsBack: Promise<void>;
   readonly addresses: ServiceAddresses;
   readonly clusterView: ClusterView;
   readonly documents: ObjectDocuments;

@@ -8,6 +8,8 @@ import { portCommands } from './ports/registry.ts';
 import { restrictedSettings, settings } from './settings.ts';
 import { terminalKeybindings } from './terminal/terminal-keys.ts';
 import {
+  appPageType,
+  objectScheme,
   clusterViewType,
   containers,
   debugConfiguration,
@@ -105,9 +107,11 @@ export function contribution(): Contribution {
       `onLanguage:${lessonYaml}`,
       `onDebugResolve:${debugConfiguration.type}`,
       `onFileSystem:${liveScheme}`,
+      `onFileSystem:${objectScheme}`,
       `onTerminalProfile:${terminalProfile.id}`,
       'onUri',
       `onWebviewPanel:${clusterViewType}`,
+      `onWebviewPanel:${appPageType}`,
       `onWebviewPanel:${lessonPageType}`,
       `onWebviewPanel:${tourPageType}`,
       `onWebviewPanel:${examPageType}`,

@@ -26,7 +26,7 @@ let stopCluster: (() => Promise<void>) | undefined;
 let stopOffering: (() => void) | undefined;
 
 export function activate(extension: vscode.ExtensionContext): Exports | Thenable<Exports> {
-  // Only a remote extension host can outlive its window.
+  // A remote extension host can outlive its window for hours. A local one ends within seconds, so the keeper just waits for its lock.
   const given = vscode.env.remoteName === undefined ? undefined : extension.storageUri?.fsPath;
   if (given === undefined) return start(extension);
   const startIn = (used: string): Exports => {
@@ -54,10 +54,6 @@ function start(context: vscode.ExtensionContext): Exports {
     createStatusBar(app),
     vscode.workspace.onDidGrantWorkspaceTrust(() => reachComputer(app)),
     ...registerCommands(app, portCommands),
-    // Up to 0.14, the Lessons view had a container with this command. Users may have bound a key to it.
-    vscode.commands.registerCommand('workbench.view.extension.kubelab-course', () =>
-      vscode.commands.executeCommand('kubelab.lessons.focus'),
-    ),
   );
   stopCluster = () => {
     lab.isWindowClosing = true;

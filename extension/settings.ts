@@ -96,7 +96,7 @@ export const settings = {
     // A folder's settings must not choose where Kubelab writes.
     scope: 'machine',
     description:
-      'The folder for your course projects, such as the café. To keep your work when you change this, move the whole folder too.',
+      'The folder for your course projects, such as the café. To keep your work when you change this, move the whole folder too. Kubelab also keeps a backup of your progress there.',
   },
   'kubelab.downloads.allowedHosts': {
     type: 'array',

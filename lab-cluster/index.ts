@@ -35,19 +35,23 @@ export { schemeOf, type Scheme } from './cluster/observe/service-scheme.ts';
 export { TLS_HELLO } from './unix/sockets/tls.ts';
 export type { AnyVisit, Visit } from './cluster/inputs/visits.ts';
 export type { Login } from './cluster/inputs/logins.ts';
+export { isSavedDisk, type SavedDisk } from './features/computer/saved-disk.ts';
 export type * from './features/computer/terminal-messages.ts';
 export type * from './unix/download-types.ts';
 export type { MachineChange } from './cluster/faults/switches.ts';
 export type { SavedState } from './cluster/saved/saved-state.ts';
+export { type PackedState, packState, unpackState } from './cluster/saved/volumes/packed-state.ts';
+export { savedBytes, type VolumeChange, volumeChanges } from './cluster/saved/volumes/volume-changes.ts';
+export { VolumeSum } from './cluster/saved/volumes/volume-sum.ts';
 export { type Breakpoint, readBreakpoint } from './features/debug/breakpoint.ts';
 export { type Frame, framesOfNewestStep, framesOfWrite } from './features/debug/frames.ts';
 export { finishFrames, lastWrite, revisionOfValue } from './features/debug/search.ts';
 export { type Write, writesSince } from './features/debug/write.ts';
 export { applyLasting, type LastingFault, lastingFaults } from './cluster/faults/lasting-faults.ts';
-export { probeWaits } from './cluster/observe/probe-watch.ts';
 export { rootCauses } from './cluster/observe/root-causes.ts';
 export { sharedAssumptions } from './explain/judge/settled/shared-assumptions.ts';
 export type * from './features/forecast/forecast-types.ts';
+export { untilProbesHaveRun } from './features/runner/run.ts';
 export { loadTry } from './features/try/load-try.ts';
 export type { TryReport } from './features/try/try-types.ts';
 export { loadRehearsal } from './features/rehearsal/load-rehearsal.ts';
@@ -75,7 +79,7 @@ export { INSTALLED_RELEASE, releaseToInstall, savedRelease, saveRelease, withExa
 export { presentRelease } from './cluster/observe/versions.ts';
 export { savedMemberCount } from './cluster/saved/saved-etcd.ts';
 export { ResumedFaults, type SavedFault, savedFault } from './cluster/faults/saved-faults.ts';
-export { missingText } from './cluster/time/snapshots/missing.ts';
+export { reopenedText } from './cluster/time/reopen/reopened-text.ts';
 export { earlyFaults } from './cluster/time/snapshots/start-snapshot.ts';
 export { stateAtRevision } from './cluster/time/earlier-state.ts';
 export { COMPACTION_INTERVAL_MS, historyLimits } from './cluster/time/history-limits.ts';
@@ -138,6 +142,7 @@ export { type Analogy, type Role, roleOf } from './explain/view-model/roles.ts';
 export { customState } from './explain/view-model/custom-state.ts';
 export { taskState } from './explain/view-model/task-state.ts';
 export { actorTitle, objectTitle } from './explain/view-model/titles.ts';
+export { withoutSecrets } from './explain/judge/report-filter.ts';
 export { hasFinding } from './explain/judge/why-types.ts';
 export type { Why } from './explain/judge/why.ts';
 export { workloadCounts } from './explain/view-model/workload-counts.ts';
@@ -189,12 +194,15 @@ export { findAmong } from './api/registry.ts';
 export {
   checkedWarnings,
   choiceIn,
+  choiceOrUsual,
+  newClusterWarnings,
   chosenRelease,
   gateMistake,
   gateWarnings,
   COMPARISON_NOTE,
   type ReleaseChoice,
   releaseTitle,
+  USUAL_CHOICE,
 } from './api/shared/releases/choice.ts';
 export { BASE_RELEASE, NEWEST_RELEASE, type Release, releaseOfVersion, RELEASES } from './api/shared/releases/release.ts';
 export type { ActionMark } from './api/shared/requests/action-mark.ts';

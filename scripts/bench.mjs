@@ -34,6 +34,7 @@ import { measureRehearsal } from './bench/rehearsal.mjs';
 import { measureSavedWrites } from './bench/saved-writes.mjs';
 import { measureSizes } from './bench/sizes.mjs';
 import { measureTime } from './bench/time.mjs';
+import { measureVolumes } from './bench/volumes.mjs';
 import { measureProblemReport } from './bench/problem-report.mjs';
 import { measureProject } from './bench/project.mjs';
 import { measureWarnings } from './bench/warnings.mjs';
@@ -79,6 +80,7 @@ Measures this version of kubelab, and prints a table.
                   library     startCluster of the npm package: the first cluster of a process, and further ones
                   forward     HTTP requests through kubectl port-forward, beside a bare Node server
                   data        writes with --data
+                  volumes     saving and opening a cluster with a volume of 1 and of 100 MiB
                   sizes       bundles and packages
                   rebuild     npm run dev: from saving a file to its rebuilt bundle
                   project     reading a repository of 10,000 files beside one of 1,000
@@ -152,6 +154,7 @@ const parts = {
   library: () => measureLibrary({ quick }),
   forward: () => measurePortForward({ quick, say }),
   data: () => measureSavedWrites({ quick, say, before }),
+  volumes: () => measureVolumes({ say }),
   rebuild: () => measureRebuild({ quick }),
   project: () => measureProject(),
   warnings: () => measureWarnings(),

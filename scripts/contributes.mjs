@@ -25,7 +25,7 @@ async function load(entry) {
     write: false,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     plugins: [{ name: 'no-vscode', setup: withoutVscode }],
   });

@@ -1,4 +1,4 @@
-// npm run tool -- determinism: checks that a seed gives the same history in Node 20, Node 24, Chromium and Firefox.
+// npm run tool -- determinism: checks that a seed gives the same history in this Node, the Node of VS Code, Chromium and Firefox.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';

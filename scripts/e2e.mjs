@@ -5,7 +5,7 @@
 // The part app opens the page of an Ingress rule. The part objects uses the tree, its menus and the table of events.
 // The part palette types wishes into the palette, and runs its commands.
 // --only journey --looks all saves each of its steps at two sizes in two themes. --looks 1920-light,1366-dark chooses some.
-// The part project takes a milestone of the café. The part reinstall passes one, uninstalls the extension, installs it again, and goes on.
+// The part project takes a milestone of the café. The part reinstall passes one and half a lesson, uninstalls the extension, installs it again, and goes on.
 // The part life uses one profile for a whole course, with reloads and restarts at places that KUBELAB_SEED draws.
 // --only NAME,NAME runs just those parts.
 // --packaged tests the .vsix that exists, without a new build. --only-dark leaves out the screenshots in the other themes.
@@ -192,9 +192,9 @@ async function liveLong() {
 
 async function reinstall() {
   const { outlastUninstall } = await import(pathToFileURL(await bundleForNode('extension/test/life/reinstall.ts')).href);
-  const name = 'after an uninstall, a restart and a new installation, the café goes on with the same files';
+  const name = 'after an uninstall, a restart and a new installation, the café has the same files, and a lesson hands in with full marks';
   await mkdir(screenshots, { recursive: true });
-  const shoot = (page) => themes !== 'none' && shootWindow(page, path.join(screenshots, 'reinstalled.png'));
+  const shoot = (page, file) => themes !== 'none' && shootWindow(page, path.join(screenshots, `${file}.png`));
   await withLastingVscode(path.join(screenshots, failedShot), (vscode) => outlastUninstall(vscode, shoot)).then(
     () => report.pass(name),
     (error) => report.fail(name, `${error.stack}\nsee out/screenshots/${failedShot}`),
@@ -234,7 +234,7 @@ async function runSteps(steps, context, profile = undefined) {
     }
     const started = performance.now();
     try {
-      await act({ ...context, themes, shoot });
+      await act({ ...context, userData: profile?.userData, themes, shoot });
       report.pass(`${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`);
     } catch (error) {
       broken = name;

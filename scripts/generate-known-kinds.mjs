@@ -1,8 +1,6 @@
 // Writes lab-cluster/api/generated/known-kinds.ts: the schemas of common custom kinds, from the @kubernetes-models packages.
 // Usage: node scripts/generate-known-kinds.mjs
 // To add a project, add its package, its groups in api/known/projects.ts, and its references in links/known-kinds/name-fields.ts.
-// The packages declare Node 22, but we only read their code as text. The lock file omits their `engines`, so that Node 20 installs them
-// without warnings. Remove those lines again after an update. Most of their releases for Node 20 have much older schemas.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

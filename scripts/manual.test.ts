@@ -1,7 +1,7 @@
 // Tests the manual as the packages carry it: its pages, its links, and the references of messages.
 import { expect, test } from 'vitest';
 import { REFERRED_PAGES } from '../lab-cluster/base/text/manual-reference.ts';
-import { currentPlace, type Manual } from '../lab-cluster/features/manual/manual-types.ts';
+import type { Manual } from '../lab-cluster/features/manual/manual-types.ts';
 import * as sections from '../lab-cluster/features/manual/sections.ts';
 import { pageHtml } from '../webview/manual/page-html.ts';
 import { compileManual } from './lib/manual.mjs';
@@ -27,18 +27,7 @@ test('has no dead link, and no link that Markdown does not recognise', () => {
 
 test('has each page that a message or a command names, and a row for a warning', () => {
   const named = [...Object.keys(REFERRED_PAGES), 'reference/coverage', 'reference/warnings#flag-as-command'];
-  expect(named.filter((place) => !places.has(currentPlace(manual, place)))).toEqual([]);
-});
-
-test('leads from each old address to a place that exists, and hides no present one', () => {
-  const moves = Object.entries(manual.moved ?? {});
-  expect(moves.filter(([from, to]) => places.has(from) || !places.has(to))).toEqual([]);
-});
-
-test('has an address for each page that was ever released', () => {
-  const released = readSource('scripts/testdata/released-pages.txt').text.trim().split(/\s+/);
-  expect(released.filter((page) => !places.has(currentPlace(manual, page)))).toEqual([]);
-  expect(manual.pages.map(({ id }) => id).filter((id) => !released.includes(id))).toEqual([]);
+  expect(named.filter((place) => !places.has(place))).toEqual([]);
 });
 
 test('a guide whose example needs a sample file says where to get it', () => {

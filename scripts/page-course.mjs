@@ -77,7 +77,7 @@ async function solve({ id, folder }) {
   const profile = await drive.newProfile(browser, flags.firefox ? { reducedMotion: undefined } : {});
   const tab = new drive.PageTab(await profile.newPage());
   try {
-    await tab.page.goto(`${flags['single-file'] ? site.singleFileUrl : site.url}#lesson=${id}`);
+    await tab.page.goto(`${flags['single-file'] ? site.singleFileUrl : site.url}#/${id.replace(/^(lesson|drill)s/, '$1')}`);
     const counts = await drive.solveLesson(tab, path.join(root, folder));
     if (tab.errors.length > 0) throw new Error('It passed, but with errors on the console.');
     passed[id] = counts;

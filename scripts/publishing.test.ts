@@ -41,6 +41,10 @@ test("the README's commands install the files of this version", () => {
   expect(versions.map(([, version]) => version)).toEqual([manifest.version, manifest.version, manifest.version]);
 });
 
+test('the changelog begins with this version', () => {
+  expect(/^## (.*)$/m.exec(readSource('CHANGELOG.md').text)?.[1]).toBe(manifest.version);
+});
+
 test('finds dead links in pages, in the web app and in package.json', () => {
   const files = filesOf({
     'a/README.md': '[a](../b/c%20d.md#top) [b](../b) [c](https://example.com) [d](#top) `[e](code.md)` [f](gone.md) ![g](gone.png)',

@@ -12,8 +12,8 @@ import { createReport } from './lib/report.mjs';
 import { describeSeed, sampleSeed } from './lib/sample-seed.mjs';
 import { printTable } from './lib/table.mjs';
 import { provide } from './test-parts/needs.mjs';
-import { PARTS, partsOfCi } from './test-parts/parts.mjs';
-import { askGit, openPassedParts } from './test-parts/passed-parts.mjs';
+import { PARTS } from './test-parts/parts.mjs';
+import { openPassedParts } from './test-parts/passed-parts.mjs';
 import { blockedResult, runPart } from './test-parts/run-part.mjs';
 
 const started = performance.now();
@@ -47,8 +47,7 @@ await inTwoLanes(waiting.map((part) => () => runAndRecord(part)));
 printSummary();
 
 function partsOfTier() {
-  // Each commit gives the turn to the next part.
-  if (flags.ci) return partsOfCi(Number(askGit(root, 'rev-list', '--count', 'HEAD') ?? seed));
+  if (flags.ci) return PARTS.filter(({ tier }) => tier === '.ci/run');
   return PARTS.filter(({ tier }) => flags.all || tier === 'npm test');
 }
 

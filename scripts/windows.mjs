@@ -10,7 +10,7 @@ import { createReport, readCounts } from './lib/report.mjs';
 import { driveC, prepareWine, runWindowsNode, stopWine } from './lib/wine.mjs';
 
 const SAMPLE = 'walkthroughs/samples/my-app.yaml';
-const COPIED = ['dist', 'walkthroughs', 'lab-cluster/testing/testdata/state-format-1.jsonl'];
+const COPIED = ['dist', 'walkthroughs', 'lab-cluster/migrations/testdata/state-format-1.jsonl'];
 
 const isWindows = process.platform === 'win32';
 const isSlice = process.argv.includes('--slice');

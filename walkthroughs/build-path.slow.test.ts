@@ -37,14 +37,11 @@ test.each([
   expect(run.type('sleep 30; kubectl get nodes').exitCode).toBe(exitCode);
 });
 
-test.each([
-  [6, false],
-  [7, true],
-])('in generation %i, a running kubelet starts what kubeadm writes within five seconds: %s', (generation, isStarted) => {
-  const shell = new ScriptRunner(bootedCluster({ generation, preset: 'bare', addons: true }), {});
+test('a running kubelet starts what kubeadm writes within five seconds', () => {
+  const shell = new ScriptRunner(bootedCluster({ preset: 'bare', addons: true }), {});
   shell.run(`for phase in 'certs all' 'kubeconfig all' kubelet-start; do ssh control-plane kubeadm init phase $phase; done
     sleep 3; ssh control-plane kubeadm init phase etcd local; sleep 5`);
-  expect(shell.run('ssh control-plane crictl ps').output.includes('etcd')).toBe(isStarted);
+  expect(shell.run('ssh control-plane crictl ps').output).toContain('etcd');
 });
 
 // A real kubeadm and control plane 1.34 gave the same error and the same condition while the controller manager was stopped.

@@ -116,7 +116,7 @@ export type ResultState =
 /** The numbers are places in the result's lists. */
 export type ResultAction =
   | { readonly do: 'applyAgain' }
-  | { readonly do: 'fix'; readonly finding: number }
+  | { readonly do: 'fix' | 'confirm'; readonly finding: number }
   | { readonly do: 'showLine'; readonly finding: number; readonly place: number };
 
 /** What Open shows in place of a page that the simulation could only make up. */
@@ -144,8 +144,7 @@ export interface ShownFilm {
  * `follow` has the places of an act, and of a request in it.
  */
 export type FilmWish =
-  | { readonly do: 'leave' | 'edit' | 'result' | 'resume' }
-  | { readonly do: 'follow'; readonly act: number; readonly request: number };
+  { readonly do: 'leave' | 'edit' | 'result' | 'resume' } | { readonly do: 'follow'; readonly act: number; readonly request: number };
 
 export interface RepairedFault {
   readonly id: number;

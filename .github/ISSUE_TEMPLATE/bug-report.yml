@@ -19,7 +19,7 @@ body:
     id: host
     attributes:
       label: Where did you run it?
-      placeholder: VS Code on macOS, the web app in Firefox, the CLI with Node 24 on Windows
+      placeholder: VS Code on macOS, the web app in Firefox, the CLI with Node 26 on Windows
     validations:
       required: true
   - type: textarea

@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     # As root on Debian, the scripts install the browsers and Wine themselves.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 240
     steps:
@@ -29,6 +29,8 @@ jobs:
         shell: bash -el {0}
         env:
           KUBELAB_SEED: ${{ github.run_number }}
+      - name: The journey in the oldest VS Code, which has Node 20
+        run: npm run tool -- e2e --oldest --only journey
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -19,19 +19,17 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
-        node: [20, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm test
       - run: npm run check
         if: runner.os == 'Linux'
       - name: The extension in desktop VS Code, with @vscode/test-electron
-        if: matrix.node == 20
         shell: bash
         run: ${{ runner.os == 'Linux' && 'xvfb-run -a' || '' }} npm run tool -- e2e --only desktop

@@ -33,7 +33,7 @@ test(
   'a site works with its styles, images, links, forms and cookies, also by keyboard, and a failure has its cause',
   needsPage,
   async () => {
-    const { tab, app, shown, goTo } = await openShop(openPage('#playground'), INSIDE);
+    const { tab, app, shown, goTo } = await openShop(openPage('#/playground'), INSIDE);
     const { keyboard } = tab.page;
     const back = () => app.getByRole('button', { name: 'Back' }).press('Enter');
     expect(await shown.locator('h1').evaluate((heading) => getComputedStyle(heading).color)).toBe('rgb(0, 100, 0)');
@@ -116,7 +116,7 @@ test(
     const real = `http://127.0.0.1:${(listener.address() as AddressInfo).port}/`;
     const pages = pagesThatName(real);
     const files = { ...pages, 'outer.svg': `<svg xmlns="http://www.w3.org/2000/svg"><image href="${real}" width="9" height="9"/></svg>` };
-    const { tab, app, shown, goTo } = await openShop(openPage(`${(await site()).singleFileUrl}#playground`), files);
+    const { tab, app, shown, goTo } = await openShop(openPage(`${(await site()).singleFileUrl}#/playground`), files);
     const [home, windowUrl] = [await app.getByLabel('Address').inputValue(), tab.page.url()];
     for (const name of Object.keys(pages)) {
       await goTo(home + name);

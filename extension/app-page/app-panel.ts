@@ -11,6 +11,8 @@ import { appPageType } from '../window/registry.ts';
 import { withoutWaitingNotice } from '../window/waiting-notice.ts';
 import { vscode } from '../vscode.ts';
 
+const ENTRANCE = 'kubelab.appEntrance';
+
 const panels = new WeakMap<App, AppPanel>();
 
 /** A window has one such tab. */
@@ -18,6 +20,15 @@ export function showEntrance(app: App, entrance: Entrance, findColumn = () => ap
   const panel = panels.get(app) ?? new AppPanel(app, entrance);
   panels.set(app, panel);
   return panel.show(entrance, findColumn);
+}
+
+/** Takes over the tab that was open before a reload. */
+export function restoreAppPage(app: App, restored: vscode.WebviewPanel): void {
+  const entrance = app.extension.workspaceState.get<Entrance>(ENTRANCE);
+  if (entrance === undefined || app.lab.hasExam) return void restored.dispose();
+  const panel = panels.get(app) ?? new AppPanel(app, entrance);
+  panels.set(app, panel);
+  panel.use(restored);
 }
 
 export function closeAppPage(app: App): void {
@@ -61,8 +72,13 @@ class AppPanel {
     this.#panel.dispose();
   }
 
+  use(restored: vscode.WebviewPanel): void {
+    this.#panel.use(restored);
+  }
+
   async show(entrance: Entrance, findColumn: () => Promise<vscode.ViewColumn>): Promise<void> {
     this.#entrance = entrance;
+    void this.#app.extension.workspaceState.update(ENTRANCE, entrance);
     if (this.#panel.hasLoaded) this.#panel.post({ type: 'open', entrance });
     this.#panel.reveal(this.#panel.viewColumn ?? (await findColumn()));
   }
@@ -86,6 +102,7 @@ class AppPanel {
     switch (message.type) {
       case 'ready':
         this.#starts++;
+        await this.#app.clusterIsBack;
         this.#postedSurroundings = '';
         this.#postSurroundings();
         return this.#panel.post({ type: 'open', entrance: this.#entrance });

@@ -57,7 +57,7 @@ scenario('live-edit', 'saving updates the object, and a rejected text stays unsa
 
   const files = user.app.liveFiles;
   const folder = Uri.parse('kubelab-live:/in the cluster');
-  expect([files.stat(folder).type, files.stat(user.editor.document.uri).type, files.readDirectory()]).toEqual([
+  expect([(await files.stat(folder)).type, (await files.stat(user.editor.document.uri)).type, files.readDirectory()]).toEqual([
     FileType.Directory,
     FileType.File,
     [],

@@ -19,6 +19,7 @@ import type { Columns } from '../layout/editor-columns.ts';
 import { LiveObject, type Resolution } from './live-object.ts';
 import type { ManifestClient } from './manifest-client.ts';
 import type { Refusals } from './refusals.ts';
+import type { SeenVersions } from './seen-versions.ts';
 import { kubectlLine } from '../kube/kubectl-line.ts';
 
 const refreshMs = 300;
@@ -32,6 +33,9 @@ interface Sources {
   readonly refusals: Refusals;
   readonly diffs: DiffDocuments;
   readonly columns: Columns;
+  readonly seenVersions: SeenVersions;
+  /** VS Code restores a tab before the cluster is back. */
+  readonly untilBack: () => Promise<void>;
   log(...lines: readonly string[]): void;
 }
 
@@ -42,7 +46,6 @@ interface LiveFile {
   /** VS Code reads a file again only if this time has grown. */
   modifiedMs: number;
   isTouched: boolean;
-  isAutoSave: boolean;
   /** The cluster's version in the newest conflict. */
   compared?: KubeObject | undefined;
   resolution?: Resolution | undefined;
@@ -55,6 +58,8 @@ export function liveUri(ref: ObjectRef): vscode.Uri {
 export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   readonly #sources: Sources;
   readonly #files = new Map<string, LiveFile>();
+  /** Why VS Code is about to save a document, by its path. */
+  readonly #saveReasons = new Map<string, vscode.TextDocumentSaveReason>();
   readonly #changed = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   readonly #refresh = throttle(refreshMs, () => this.#reloadOutdated());
   readonly #subscriptions: readonly { dispose(): void }[];
@@ -64,16 +69,12 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     this.#subscriptions = [
       vscode.workspace.registerFileSystemProvider(liveScheme, this, { isCaseSensitive: true }),
       sources.store.onChange((changes) => this.#note(changes)),
-      vscode.workspace.onWillSaveTextDocument(({ document, reason }) => {
-        const file = this.#known(document.uri);
-        if (file !== undefined) file.isAutoSave = reason !== vscode.TextDocumentSaveReason.Manual;
+      vscode.workspace.onWillSaveTextDocument(({ document: { uri }, reason }) => {
+        if (uri.scheme === liveScheme) this.#saveReasons.set(uri.path, reason);
       }),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#keepVersions(document)),
       vscode.workspace.onDidSaveTextDocument(({ uri }) => this.#touch(this.#known(uri))),
-      vscode.workspace.onDidCloseTextDocument(({ uri }) => {
-        const file = this.#known(uri);
-        file?.watch.dispose();
-        if (file !== undefined) this.#files.delete(uri.path);
-      }),
+      vscode.workspace.onDidCloseTextDocument((document) => this.#close(document)),
     ];
   }
 
@@ -93,12 +94,14 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
   }
 
   /** The size is constant, because VS Code would report a conflict of its own for a file whose time and size have changed. */
-  stat(uri: vscode.Uri): vscode.FileStat {
+  async stat(uri: vscode.Uri): Promise<vscode.FileStat> {
     if (!uri.path.endsWith('.yaml')) return { type: vscode.FileType.Directory, ctime: 0, mtime: 0, size: 0 };
+    await this.#sources.untilBack();
     return { type: vscode.FileType.File, ctime: 0, mtime: this.#fileOf(uri).modifiedMs, size: 0 };
   }
 
   async readFile(uri: vscode.Uri): Promise<Uint8Array> {
+    await this.#sources.untilBack();
     const { object } = this.#fileOf(uri);
     try {
       return new TextEncoder().encode(await this.#render(await object.read()));
@@ -109,13 +112,14 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
 
   /** VS Code shows the message of an error, and keeps the text as unsaved. */
   async writeFile(uri: vscode.Uri, content: Uint8Array): Promise<void> {
+    await this.#sources.untilBack();
     const file = this.#fileOf(uri);
-    const { object, resolution, isAutoSave } = file;
+    const { object, resolution } = file;
     const { ref, resource } = object;
     file.resolution = undefined;
-    file.isAutoSave = false;
     // A half-typed image name would start a rollout.
-    if (isAutoSave) throw new Error('Auto Save does not update the cluster. Use File > Save when your change is complete.');
+    if (this.#takeSaveReason(file) !== vscode.TextDocumentSaveReason.Manual)
+      throw new Error('Auto Save does not update the cluster. Use File > Save when your change is complete.');
     const result = await object.save(await this.#parse(uri, content), resolution);
     const document = vscode.workspace.textDocuments.find((candidate) => this.#known(candidate.uri) === file);
     const name = objectName(resource, ref.name);
@@ -168,11 +172,37 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     const ref = refOfLivePath(uri.path);
     const resource = ref && resourceByPlural(ref.plural);
     if (ref === undefined || resource === undefined) throw vscode.FileSystemError.FileNotFound(uri);
-    const { api, store } = this.#sources;
-    const object = new LiveObject(api, resource, ref);
-    const file = { uri, object, watch: store.hold(ref.plural), modifiedMs: Date.now(), isTouched: false, isAutoSave: false };
+    const { api, store, seenVersions } = this.#sources;
+    const object = new LiveObject(api, resource, ref, seenVersions.of(uri.path));
+    const file = { uri, object, watch: store.hold(ref.plural), modifiedMs: Date.now(), isTouched: false };
     this.#files.set(uri.path, file);
     return file;
+  }
+
+  /**
+   * VS Code gives no reason for Save without Formatting, or for a save that began before the extension had started. The second one is
+   * Auto Save: after a reload, VS Code may restore an unsaved text before it knows that Auto Save is off for its language.
+   */
+  #takeSaveReason({ uri, object }: LiveFile): vscode.TextDocumentSaveReason {
+    const { Manual, AfterDelay } = vscode.TextDocumentSaveReason;
+    const reason = this.#saveReasons.get(uri.path);
+    this.#saveReasons.delete(uri.path);
+    return reason ?? (object.isRead ? Manual : AfterDelay);
+  }
+
+  #keepVersions({ uri, isDirty }: vscode.TextDocument): void {
+    const { seenVersions } = this.#sources;
+    const file = this.#known(uri);
+    if (isDirty && file !== undefined) seenVersions.keep(uri.path, file.object.recent);
+    if (!isDirty && uri.scheme === liveScheme) seenVersions.forget(uri.path);
+  }
+
+  /** VS Code also reports a change of the language as a close. A text that is still unsaved closes with the window, and will be back. */
+  #close({ uri, isClosed, isDirty }: vscode.TextDocument): void {
+    if (uri.scheme !== liveScheme || !isClosed) return;
+    this.#files.get(uri.path)?.watch.dispose();
+    this.#files.delete(uri.path);
+    if (!isDirty) this.#sources.seenVersions.forget(uri.path);
   }
 
   async #render(object: KubeObject): Promise<string> {
@@ -195,7 +225,7 @@ export class LiveFiles implements vscode.FileSystemProvider, vscode.Disposable {
     await this.#sources.diffs.openBeside({ title, name: refText(ref), before: await this.#render(live) }, document.uri);
     const keepBoth = canKeepBoth ? ' If you keep both changes, yours win where both changed the same field.' : '';
     const button = await showWarning(
-      `${resource.kind} ${ref.name} has changed in the cluster. Its current state is on the left, your unsaved text on the right.${keepBoth}`,
+      `${resource.kind} ${ref.name} has changed in the cluster. The comparison shows how your unsaved text differs from it.${keepBoth}`,
       ...(canKeepBoth ? (['Keep Both Changes', 'Overwrite'] as const) : (['Overwrite'] as const)),
     );
     if (button !== undefined && file.compared === live) await this.resolveConflict(document, choices[button]);

@@ -6,11 +6,14 @@ import { type ObjectRef, objectPath, type Resource } from '../../lab-cluster/cli
 import { type JsonMap, stringAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import { changesOf, hasSameIntent, patchTypeOf, replacementOf } from '../../lab-cluster/manifests/validation/live-edit.ts';
 import { readObject } from '../pods/container-ref.ts';
+import type { SeenVersion } from './seen-versions.ts';
 import { newAction } from '../kube/editor-action.ts';
 
 /** Controllers may write the status between the read and the update. The update is then sent again. */
 const maxAttempts = 8;
 const maxSeenVersions = 50;
+/** The editor drops a version that arrives while the user types, so a text may be based on the one before. */
+const recentVersions = 3;
 
 /** The user's decision about a conflict. It is valid only while the cluster has the object that the user compared. */
 export interface Resolution {
@@ -28,13 +31,25 @@ export class LiveObject {
   readonly resource: Resource;
   readonly #api: KubeApi;
   /** The resourceVersion in a text → the state of the object that the author of this text knows. */
-  readonly #seen = new Map<string, KubeObject>();
+  readonly #seen: Map<string, KubeObject>;
   #newest: KubeObject | undefined;
 
-  constructor(api: KubeApi, resource: Resource, ref: ObjectRef) {
+  /** `earlier` has the versions that the user saw before a reload. */
+  constructor(api: KubeApi, resource: Resource, ref: ObjectRef, earlier: readonly SeenVersion[]) {
+    this.#seen = new Map(earlier);
     this.#api = api;
     this.resource = resource;
     this.ref = ref;
+  }
+
+  /** False while the editor shows a text that it has restored from its backup. */
+  get isRead(): boolean {
+    return this.#newest !== undefined;
+  }
+
+  /** The versions that the editor's text may be based on. */
+  get recent(): readonly SeenVersion[] {
+    return [...this.#seen].slice(-recentVersions);
   }
 
   /** Reads the object in order to show it. */
@@ -51,10 +66,9 @@ export class LiveObject {
   }
 
   async save(edited: JsonMap, resolution?: Resolution): Promise<SaveResult> {
-    const version = stringAt(edited['metadata'], 'resourceVersion') ?? this.#newest?.metadata.resourceVersion ?? '';
+    const version = stringAt(edited['metadata'], 'resourceVersion') ?? this.recent.at(-1)?.[0] ?? '';
     for (let attempt = 1; ; attempt++) {
       const live = await readObject<KubeObject>(this.#api, this.ref);
-      // VS Code restores unsaved texts after a restart. The version that such a text began with is unknown.
       const seen = this.#seen.get(version) ?? (version === live.metadata.resourceVersion ? live : undefined);
       const choice = resolution !== undefined && hasSameIntent(resolution.compared, live) ? resolution.choice : undefined;
       if (choice === undefined && !hasSameIntent(seen, live)) return { type: 'conflict', live, canKeepBoth: seen !== undefined };
@@ -82,6 +96,7 @@ export class LiveObject {
   }
 
   #remember(version: string, object: KubeObject): void {
+    this.#seen.delete(version);
     this.#seen.set(version, object);
     const [oldest] = this.#seen.keys();
     if (this.#seen.size > maxSeenVersions && oldest !== undefined) this.#seen.delete(oldest);

@@ -1,5 +1,5 @@
 // Tests edits of an open file: worker and editor must get the same result as from reading the whole file.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkManifest } from '../../lab-cluster/index.ts';
 import { finished, ManifestReader } from '../../lab-cluster/manifests/validation/manifest-reader.ts';
@@ -37,11 +37,11 @@ function readingOf(answer: ReadingAnswer): Reading {
 }
 
 describe('a file that is edited', () => {
-  test('has the same reading after random edits as after reading the whole text', () => {
+  test('has the same reading after random edits as after reading the whole text', async () => {
     const words = fc.constantFrom('', 'y', 'data', '---\n', 'kind: Pod\n', '  a: [\n', '\n', 'metadata:\n', ': :', '{{ x }}');
     const edit = fc.record({ at: fc.nat(file.length), length: fc.nat(60), text: words });
     let changed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), (wished) => {
         let text = file;
         const edits = wished.map(({ at, length, text: inserted }) => {

@@ -23,7 +23,7 @@ export function relatedFiles(anchor: string, candidates: readonly string[], { fi
   const links = all.flatMap((object) => application.linksOf(object));
   const taken = new Set<string | undefined>([anchor]);
   const isTaken = (object: KubeObject): boolean => fileOf.has(object) && taken.has(fileOf.get(object));
-  for (let size = 0; size < taken.size; ) {
+  for (let size = 0; size < taken.size;) {
     size = taken.size;
     const own = all.filter(isTaken);
     const found = [...links.flatMap((link) => addedBy(link, isTaken)), ...all.filter((object) => appliesUnnamed(object, own))];

@@ -78,7 +78,7 @@ scenario(
     const save = (saved: object): void => writeFileSync(path.join(folder, 'sitting.json'), JSON.stringify(saved));
     save(sitting);
     await user.begins('startExam', 'CKA');
-    await user.waits(3);
+    await user.waits(8);
     await presses(user, { type: 'ready' });
     const tasks = sitting.tasks.map((task) => ({ ...task, results: task.goals.map(() => ({ isMet: true, found: '' })) }));
     save({ ...sitting, tasks, end: { atMs: Date.now(), reason: 'ended' } });

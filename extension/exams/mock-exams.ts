@@ -310,7 +310,7 @@ export class MockExams implements vscode.Disposable {
     if (isSwitching) return this.#post();
     await this.#whileBusy(async () => {
       try {
-        for (let shown: number | undefined; shown !== this.#wanted; )
+        for (let shown: number | undefined; shown !== this.#wanted;)
           await this.#parts.services.lab.call('actInExam', { action: 'show', task: (shown = this.#wanted ?? task) });
       } finally {
         this.#wanted = undefined;

@@ -7,6 +7,11 @@ export function attemptIdOf({ startedMs, seed }: Pick<Sitting, 'startedMs' | 'se
   return [startedMs, seed].map((part) => Math.floor(Math.abs(part)).toString(36)).join('-');
 }
 
+/** In milliseconds since 1970. */
+export function startOfAttempt(id: string): number {
+  return Number.parseInt(id, 36) || 0;
+}
+
 export function attemptOf(sitting: Sitting, { nowMs, usedSolution }: { readonly nowMs: number; readonly usedSolution: boolean }): Attempt {
   const { exam: name, seed, tasks, end } = sitting;
   const results = tasks.map((task) => {

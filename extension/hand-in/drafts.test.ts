@@ -5,7 +5,7 @@ import { lessonOf } from '../../lab-cluster/testing/course/course.ts';
 import { sampleHandIn } from '../../lab-cluster/testing/hand-in/samples.ts';
 import { lessonDraft } from './drafts.ts';
 import { hasSeenSolution } from './opened-solutions.ts';
-import type { KeptWork } from './work-store.ts';
+import type { KeptWork } from './kept-work.ts';
 
 const lessonWith = (...points: number[]) =>
   lessonOf({ tasks: [{ title: 'T', goals: points.map((each) => ({ title: 'G', points: each, object: 'pods' })) }] });

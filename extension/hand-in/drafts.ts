@@ -3,20 +3,23 @@ import { unitOf } from '../../lab-cluster/features/hand-in/class/class-table.ts'
 import { type HandIn, seenText } from '../../lab-cluster/features/hand-in/hand-in-file.ts';
 import { countedAttempt } from '../../lab-cluster/features/hand-in/lesson-marks.ts';
 import { totalOf } from '../../lab-cluster/features/hand-in/marks/points.ts';
+import { isHidden } from '../../lab-cluster/features/hand-in/privacy/read-files.ts';
+import { hiddenFilesInImages, withoutCopied } from '../../lab-cluster/features/hand-in/privacy/sent-images.ts';
+import { type SharedWork, sharedWork } from '../../lab-cluster/features/hand-in/privacy/shared-work.ts';
 import { readWork } from '../../lab-cluster/features/hand-in/read-work.ts';
-import type { Note } from '../../lab-cluster/features/hand-in/work.ts';
 import { type Lesson, pointsOf, scoreOf, type Sitting } from '../../lab-cluster/index.ts';
-import type { HandInSummary } from '../../webview/home/teach/protocol.ts';
+import type { HandInSummary, HeldFiles } from '../../webview/home/teach/protocol.ts';
 import { counted } from '../../webview/lesson/protocol.ts';
-import type { KeptWork } from './work-store.ts';
+import { inHandInOrder, type KeptWork } from './kept-work.ts';
 
 export interface Draft {
   readonly summary: HandInSummary;
   readonly content: Omit<HandIn, 'release' | 'name' | 'savedMs'>;
 }
 
-/** `works`: the latest attempt is the last. Each has the goals of its own revision. */
-export function lessonDraft(step: string, lesson: Lesson, works: readonly KeptWork[], files: HandIn['files']): Draft {
+/** `kept`: the latest attempt is the last. Each has the goals of its own revision. */
+export function lessonDraft(step: string, lesson: Lesson, kept: readonly KeptWork[], files: HandIn['files']): Draft {
+  const works = inHandInOrder(step, kept);
   const attempts = works.map(({ marks }) => marks);
   const tasks = (works.at(-1)?.tasks ?? lesson.tasks).map((task, index) => {
     const work = works[countedAttempt(attempts, index)];
@@ -31,9 +34,10 @@ export function lessonDraft(step: string, lesson: Lesson, works: readonly KeptWo
   const cut = works.at(-1)?.cut;
   const warning = cut && `Your later work is not in the file, because ${cut}. Reset the ${lesson.kind} to hand in more.`;
   const sentence = `${score.points} of ${counted(score.maxPoints, unitOf(step, tasks) === 'Goals' ? 'goal' : 'point')}.`;
-  const parts = used.map(({ text }) => ({ work: readWork(text) }));
+  const shared = used.map(({ text }) => sharedWork(readWork(text), [lesson]));
+  const parts = shared.map(({ work }) => ({ work }));
   return {
-    summary: { title: lesson.title, goals, score: sentence, warning, files: heldFiles({ files, parts }) },
+    summary: { title: lesson.title, goals, score: sentence, warning, files: heldFiles(files, shared) },
     content: { step, seed: 1, hints, seen: tasks.map(({ marks }) => seenText(marks)), score, solutions, files, parts },
   };
 }
@@ -54,7 +58,7 @@ export function sittingDraft({ exam, seed, tasks }: Sitting, works: Readonly<Rec
     const goals = first.goals.map(({ title }, index) => ({ title, state: stateOf(first.results?.[index]) }));
     return {
       content,
-      summary: { title: first.title, goals, score: `${points} of ${counted(maxPoints, 'point')}, at your last check.`, files: [] },
+      summary: { title: first.title, goals, score: `${points} of ${counted(maxPoints, 'point')}, at your last check.` },
     };
   }
   const goals = tasks.map(({ title, isSeen, results }) => {
@@ -62,17 +66,15 @@ export function sittingDraft({ exam, seed, tasks }: Sitting, works: Readonly<Rec
   });
   const warning =
     lost.length === 0 ? undefined : `Your work on task ${lost.join(' and task ')} was not recorded, so your teacher cannot verify it.`;
-  return { content, summary: { title: `${exam} mock exam`, goals, score: `${score.points} %.`, warning, files: [] } };
+  return { content, summary: { title: `${exam} mock exam`, goals, score: `${score.points} %.`, warning } };
 }
 
-/** A replay needs the files of each start, check and answer. So a hand-in can hold hidden files, and files that are gone by now. */
-function heldFiles({ files, parts }: Pick<HandIn, 'files' | 'parts'>): readonly string[] {
-  const runs = parts.flatMap(({ work }) => work?.runs ?? []);
-  const records = runs.flatMap(({ begin, entries }) => [begin, ...entries.map(([, , what]) => what as Note)]);
-  const paths = records.flatMap((each) =>
-    each.type === 'start' || each.type === 'check' || each.type === 'choice' ? Object.keys(each.files ?? {}) : [],
-  );
-  return [...new Set([...Object.keys(files), ...paths])].sort();
+function heldFiles(folder: HandIn['files'], shared: readonly SharedWork[]): HeldFiles {
+  const held = new Set([...Object.keys(folder), ...shared.flatMap(({ files }) => files)]);
+  const inImages = [...new Set(shared.flatMap(({ work }) => hiddenFilesInImages(work)))].sort();
+  const removed = shared.flatMap((each) => each.removed).filter((path) => !held.has(path));
+  const paths = [...held].sort();
+  return { paths, hidden: paths.filter(isHidden), inImages, leftOut: withoutCopied([...new Set(removed)], inImages).sort() };
 }
 
 function stateOf(goal: { readonly isMet: boolean } | undefined): HandInSummary['goals'][number]['state'] {

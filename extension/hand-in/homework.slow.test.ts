@@ -3,37 +3,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { smallTasks } from '../../lab-cluster/testing/exam/small-tasks.ts';
 import { marksIn } from '../../lab-cluster/testing/hand-in/samples.ts';
-import type { FromExamPage } from '../../webview/exam/protocol.ts';
-import type { FromHome, HomeState } from '../../webview/home/protocol.ts';
+import type { HomeState } from '../../webview/home/protocol.ts';
 import { smallCourse } from '../test/small-course.ts';
+import { handsIn, opens, sends } from '../test/stand-in/homework.ts';
 import { presses } from '../test/stand-in/lesson-page.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
-import type { User } from '../test/stand-in/user.ts';
 
 const options = { course: { ...smallCourse, 'exam-tasks/paint.yaml': smallTasks.paint }, hasCluster: false, hasSamples: true };
 const paint = (colour: string): string => `kubectl patch configmap paint -p '{"data":{"colour":"${colour}"}}'`;
-
-async function sends(user: User, message: FromHome | FromExamPage, page = 'kubelab.home'): Promise<HomeState> {
-  await user.does('clicks', () => {
-    user.window.panels.find(page)?.fromPage.fire(message);
-    return new Promise((resolve) => setTimeout(resolve, 1000));
-  });
-  return Object.assign({}, ...(user.window.panels.find(page)?.received ?? [])) as HomeState;
-}
-
-async function opens(user: User, route: string): Promise<void> {
-  await user.does('follows a link', () => user.app.course.load().home.open(route));
-  await sends(user, { type: 'ready' });
-}
-
-/** Returns the score on the page Hand in, and the row on the class page. */
-async function handsIn(user: User, subject: string) {
-  await opens(user, `#/hand-in/${subject}`);
-  expect((await sends(user, { type: 'saveHandIn', name: ' ' })).handIn?.problem).toContain('Enter your name');
-  const { handIn } = await sends(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Learner 1' });
-  const { teach } = await sends(user, { type: 'teach', action: 'add', given: { file: 'work', text: user.read('work') } });
-  return { score: handIn?.summary?.score, ...teach?.rows.at(-1) };
-}
 
 test('a task counts that was done before a reset, and the teacher opens a copy of the cluster', () =>
   withUser(options, async (user) => {

@@ -1,7 +1,7 @@
 // Tests that an opened solution stays with its task when a release moves that task.
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Attempt, LessonRecord } from '../../lab-cluster/features/paths/course-types.ts';
-import { fittedRecords, type OpenedTasks } from '../lessons/earlier-progress.ts';
+import { fittedRecords, type OpenedTasks } from '../../lab-cluster/migrations/moved-tasks.ts';
 import type { RunningLesson } from '../lessons/running-lesson.ts';
 import { withUser } from '../test/stand-in/scenario.ts';
 import type { User } from '../test/stand-in/user.ts';
@@ -19,7 +19,7 @@ function profileWith(user: User, opened: readonly number[], saved: Partial<Lesso
   const records = fittedRecords(new Map([[id, { isFinished: true, task: 0, doneTasks: [0], ...saved }]]), () => attempts);
   const parts = {
     home: { onRoute: vi.fn(), panel: { onVisibility: vi.fn(), onMessage: vi.fn() } },
-    services: { extension: user.app.extension, lab: { call: () => Promise.resolve({}) } },
+    services: { extension: user.app.extension, lab: { call: () => Promise.resolve({ text: '' }) } },
     progress: { records, of: () => records.get(id), attempts: { all: attempts } },
   };
   return {
@@ -70,5 +70,6 @@ test("a lesson that continues in its earlier revision saves today's index, and h
     expect(profile.opened()).toEqual([]);
     profile.start().note(afterSeventhTask('535ac1f9', 'done', [6]));
     expect(profile.opened()).toEqual([8]);
-    await expect.poll(() => profile.keepWork.mock.lastCall).toMatchObject([step, { solutions: [6] }]);
+    const [keptStep, work] = profile.keepWork.mock.lastCall ?? [];
+    expect([keptStep, await work]).toMatchObject([step, { solutions: [6] }]);
   }));

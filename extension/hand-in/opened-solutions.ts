@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import type { Attempt } from '../../lab-cluster/features/paths/course-types.ts';
 import { isSolved } from '../../lab-cluster/features/paths/results.ts';
-import { fittedSolutions, type OpenedTasks } from '../lessons/earlier-progress.ts';
+import { fittedSolutions, type OpenedTasks } from '../../lab-cluster/migrations/moved-tasks.ts';
 import type { Records } from '../lessons/saved-progress.ts';
 
 /** It has the indexes under which the progress saves the tasks. */
@@ -10,6 +10,14 @@ const openedKey = 'kubelab.handIn.solutions';
 const fittedKey = 'kubelab.handIn.solutionsFitted';
 /** When the solution of each exam task was first opened. */
 const datesKey = 'kubelab.handIn.solutionDates';
+
+/** Both are by the step. */
+export interface SeenSolutions {
+  /** The tasks of lessons. */
+  readonly tasks: OpenedTasks;
+  /** When the solution of an exam task was first opened, in milliseconds since 1970. */
+  readonly dates: Readonly<Record<string, number>>;
+}
 
 /** An attempt is listed only at the end of a lesson, or at the check of an exam task. */
 export class OpenedSolutions {
@@ -25,6 +33,18 @@ export class OpenedSolutions {
     const opened = this.#memory.get<OpenedTasks>(openedKey);
     if (opened !== undefined) void this.#memory.update(openedKey, fittedSolutions(opened, records, attempts));
     void this.#memory.update(fittedKey, true);
+  }
+
+  get all(): SeenSolutions {
+    return { tasks: this.#memory.get(openedKey, {}), dates: this.#memory.get(datesKey, {}) };
+  }
+
+  /** Adds those of another computer. */
+  join({ tasks, dates }: SeenSolutions): void {
+    for (const [step, opened] of Object.entries(tasks)) this.add(step, opened);
+    const own = this.all.dates;
+    const earlier = Object.entries(dates).filter(([step, dateMs]) => dateMs < (own[step] ?? Number.POSITIVE_INFINITY));
+    if (earlier.length > 0) void this.#memory.update(datesKey, { ...own, ...Object.fromEntries(earlier) });
   }
 
   of(step: string): readonly number[] {

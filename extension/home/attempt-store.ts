@@ -5,6 +5,7 @@ import { isMap, valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Attempt } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptsIn, joinedAttempts } from '../../lab-cluster/features/paths/saved-attempt.ts';
 import { isSitting, type LessonState, type Sitting } from '../../lab-cluster/index.ts';
+import { migrateGoalResults } from '../../lab-cluster/migrations/goal-results.ts';
 import type { KeptFolder } from '../host/host-types.ts';
 import { Emitter } from '../lab/emitter.ts';
 import { parsedJson } from '../lessons/saved-progress.ts';
@@ -35,6 +36,7 @@ export class AttemptStore {
   readonly #path: string;
   readonly #folder: KeptFolder;
   readonly #changes = new Emitter<void>();
+  readonly #saves = new Emitter<void>();
   #saving: Promise<unknown> = Promise.resolve();
 
   constructor(memory: vscode.Memento, folder: string) {
@@ -44,6 +46,8 @@ export class AttemptStore {
   }
 
   readonly onChange = this.#changes.event;
+  /** Fires when added attempts and their details are in the storage. */
+  readonly onSave = this.#saves.event;
 
   /** Oldest first. */
   get all(): readonly Attempt[] {
@@ -58,7 +62,8 @@ export class AttemptStore {
   async details(id: string): Promise<AttemptDetails | undefined> {
     await this.#saving;
     const details = this.find(id) && (await this.#read(detailsFile(id)));
-    return isDetails(details) ? details : undefined;
+    if (!isDetails(details)) return undefined;
+    return details.sitting === undefined ? details : { ...details, sitting: migrateGoalResults(details.sitting) };
   }
 
   /** Each replaces an earlier attempt with its id. Rejects if the disk fails; the results are then still listed. */
@@ -71,7 +76,19 @@ export class AttemptStore {
       }
       await this.#readOthers();
       await this.#makeRoom();
+      this.#saves.fire();
     });
+  }
+
+  /** Adds the attempts of another computer. One that is here already stays, unless the other version is later or has more work. */
+  async join(imported: readonly DetailedAttempt[]): Promise<void> {
+    const added: DetailedAttempt[] = [];
+    for (const other of imported) {
+      const { id, atMs } = other.attempt;
+      const isKnown = this.find(id)?.atMs === atMs;
+      if (!isKnown || amountOf(other.details) > amountOf(await this.details(id).catch(() => undefined))) added.push(other);
+    }
+    await this.add(added);
   }
 
   /** Finds the attempts that the list has lost, because two windows saved it at the same time. */
@@ -135,6 +152,11 @@ function textWithinLimit(details: AttemptDetails): string {
   const text = JSON.stringify(details);
   if (text.length <= MAX_DETAIL_BYTES / 2) return text;
   return files === undefined ? JSON.stringify({ ...rest, work: {} }) : textWithinLimit(rest);
+}
+
+/** A number that is higher for the more complete of two versions of the details. */
+export function amountOf(details: AttemptDetails | undefined): number {
+  return details === undefined ? 0 : 1 + Object.keys(details.work).length;
 }
 
 function detailsFile(id: string): string {

@@ -171,12 +171,8 @@ export class Home implements vscode.Disposable {
         return this.#reviews.act(message);
       case 'answerAgain':
         return progress.note(message.recordId, { ...progress.of(message.recordId), missed: [message.question] });
-      case 'exportProgress':
-        return progress.exportFile();
-      case 'importProgress':
-        return progress.importFile();
       default:
-        // The pages for reviews and teachers have their own listeners.
+        // Reviews, homework and the transfer of progress have their own listeners.
         return undefined;
     }
   }

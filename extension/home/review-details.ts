@@ -33,8 +33,7 @@ export function examDetailsOf(sitting: Sitting): ExamDetails | undefined {
 
 export function taskDetailsOf(task: SatTask): TaskDetails {
   const { text, solution, explanation, results = [] } = task;
-  const goals = results.map((result) => (result.miss === undefined ? { ...result, found: reworded(result.found) } : result));
-  return { kubernetes: chosenRelease(task).minor, text, solution, explanation, goals };
+  return { kubernetes: chosenRelease(task).minor, text, solution, explanation, goals: results };
 }
 
 /** A drill conceals its misses while it runs, so only a replay has them. */
@@ -53,20 +52,4 @@ export function drillDetailsOf({ cluster, tasks: [task], review, docs }: Lesson,
 export function withFindings(task: TaskDetails, { goals, hint }: Findings): TaskDetails | undefined {
   if (goals.length !== task.goals.length || goals.some(({ isMet }, index) => isMet !== task.goals[index]?.isMet)) return undefined;
   return { ...task, hint, goals };
-}
-
-/** Earlier releases saved sentences about a command that the learner never saw, and with JSON. */
-function reworded(found: string): string {
-  return found
-    .replace(/^The test command (?:failed|succeeded)\.$/, '')
-    .replace(/^The test command failed with/, 'The grader got the error')
-    .replace(/^The output of the test command/, 'The result')
-    .replace(
-      /(?<= has no )\{.*(?= in \S+$)/,
-      (json) =>
-        `item with ${json
-          .replace(/[{}[\]"]/g, '')
-          .replaceAll(':', ' ')
-          .replaceAll(',', ', ')}`,
-    );
 }

@@ -3,7 +3,7 @@ import { valueAt } from '../../lab-cluster/clients/kubectl/values.ts';
 import type { Learner } from '../../lab-cluster/features/paths/course-types.ts';
 import { attemptsIn } from '../../lab-cluster/features/paths/saved-attempt.ts';
 import { intactRecords } from '../lessons/saved-progress.ts';
-import { fittedRecords } from '../lessons/earlier-progress.ts';
+import { fittedRecords } from '../../lab-cluster/migrations/moved-tasks.ts';
 
 /** For all windows. A later format of the progress needs another key, because Settings Sync also brings it to older versions. */
 export const globalKeys = {

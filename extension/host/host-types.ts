@@ -24,9 +24,11 @@ export interface Host {
   diskFolder(uri: vscode.Uri): Disk | undefined;
   keptFolder(path: string): KeptFolder;
   /** Finds or creates the learner's own folder for a project, below `root`. A browser has no disk for it. */
-  readonly ownProject?: (root: string, project: StoredProject) => Promise<OwnProject>;
+  readonly ownProject?: (root: string, project: ProjectName) => Promise<OwnProject>;
+  /** Takes a project out of the extension's storage, and returns its new folder. Undefined if another window was faster. */
+  readonly moveProject?: (root: string, project: StoredProject) => Promise<string | undefined>;
   /** The same, but it creates nothing. */
-  readonly findProject?: (root: string, project: Pick<StoredProject, 'key'>) => Promise<OwnProject | undefined>;
+  readonly findProject?: (root: string, project: Pick<ProjectName, 'key'>) => Promise<OwnProject | undefined>;
   /** Shows a folder of the disk in the Explorer, in a new window unless it is in this workspace. */
   readonly showFolder?: (folder: string) => Thenable<unknown>;
   /** `folder`: as in the worker's method `keep`. */
@@ -98,10 +100,14 @@ export interface KeptFolder {
   remove(name: string): Promise<void>;
 }
 
-export interface StoredProject {
+export interface ProjectName {
+  /** Tells projects of one name in different courses apart. */
   readonly key: string;
   readonly name: string;
-  /** The folder in the extension's storage where release 0.27.0 kept the project's folder and its notes. It may be missing. */
+}
+
+export interface StoredProject extends ProjectName {
+  /** The folder in the extension's storage that holds the project's folder and its notes. */
   readonly stored: string;
 }
 
@@ -109,8 +115,6 @@ export interface OwnProject {
   readonly folder: string;
   /** The folder for the notes and the safety copies. */
   readonly notes: string;
-  /** Where this call has put the files from the extension's storage. */
-  readonly movedTo?: string;
 }
 
 export interface WorkerOptions {

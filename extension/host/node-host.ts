@@ -12,6 +12,7 @@ import { DirectoryHeld, holdDirectory } from '../../lab-cluster/host/node/disk/d
 import { loadNodeDownloads } from '../../lab-cluster/host/node/downloads/load-node-downloads.ts';
 import { DiskFolder } from './disk-folder.ts';
 import type { Files, Host, KeptFolder } from './host-types.ts';
+import { moveProject } from './move-project.node.ts';
 import { findProject, ownProject } from './own-projects.node.ts';
 import { bugInCrash } from '../../lab-cluster/base/text/internal-error.ts';
 
@@ -54,6 +55,7 @@ export const host: Host = {
   diskFolder: (uri) => (uri.scheme === 'file' ? new DiskFolder(uri.fsPath) : undefined),
   keptFolder,
   ownProject,
+  moveProject,
   findProject,
   showFolder(folder) {
     const uri = vscode.Uri.file(folder);

@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import type { Browser, BrowserContext, Frame, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { requireFreshBuild } from '../../lab-cluster/testing/fresh-build.ts';
+import { createScript, FILLS, podWithClaim } from '../../lab-cluster/testing/fixtures/large-volume.ts';
 import { needs } from '../../lab-cluster/testing/skip.ts';
 import { findChromium, launchChromium } from '../../scripts/lib/chromium.mjs';
 import { findFirefox, launchFirefox } from '../../scripts/lib/firefox.mjs';
@@ -83,6 +84,25 @@ for (const [name, program, launch] of [
         });
       });
     }
+
+    test('keeps 100 MiB in a volume after a reload', { ...installed, timeout: 600_000 }, async () => {
+      const page = await open(site.url);
+      const checksum = async (): Promise<string | undefined> => {
+        const output = await type(page, 'until kubectl exec a -- sh -c "wc -c < /data/large; md5sum /data/large"; do sleep 1; done');
+        return /104857600\s+([\da-f]{32})/.exec(output)?.[1];
+      };
+      // At the speed `max`, the clock stands still while only a long computation is left.
+      const startFast = () => call(page, 'start', { workers: 1, speed: 50 });
+      await keep(page);
+      await startFast();
+      await type(page, `${createScript(podWithClaim('a'))}; kubectl exec a -- sh -c '${FILLS['one large file']}'`);
+      const before = await checksum();
+      await call(page, 'unkeep', null);
+      await page.reload({ timeout: 180_000 });
+      expect(await keep(page)).toMatchObject({ outcome: 'kept' });
+      await startFast();
+      expect([await checksum(), before]).toEqual([before, expect.any(String)]);
+    });
 
     test('loads helm, openssl, yq and the descriptions of fields from the server on first use', installed, async () => {
       const page = await open(site.url);

@@ -12,7 +12,7 @@ const maxOwners = 5;
 /** Ends at the first owner that is not in `source`. */
 export function ownersOf(object: KubeObject, source: ObjectSource): readonly ObjectRef[] {
   const owners: ObjectRef[] = [];
-  for (let below: KubeObject | undefined = object; below !== undefined && owners.length < maxOwners; ) {
+  for (let below: KubeObject | undefined = object; below !== undefined && owners.length < maxOwners;) {
     const ref = ownerOf(below);
     if (ref === undefined) break;
     owners.push(ref);

@@ -15,10 +15,10 @@ type KeepResult = LabMethods['keep']['result'];
 const runningKey = 'kubelab.running';
 const waitingKey = 'kubelab.waiting';
 const saidKey = 'kubelab.saidNotKept';
-const NOT_KEPT = 'The cluster is back. Its containers took a few seconds to restart. Logs, temporary files and replays are not kept.';
+const NOT_KEPT = 'Your cluster was kept. Containers have lost their memory.';
 const windowKey = 'kubelab.window';
-/** After a reload, the earlier extension host may hold the folder for a moment. */
-export const waitForLock = { attempts: 10, everyMs: 200 };
+/** After a reload, the earlier extension host may still hold the folder: a desktop VS Code gives it up to 6 s to stop. */
+export const waitForLock = { attempts: 35, everyMs: 200 };
 
 export class ClusterKeeper implements vscode.Disposable {
   /** What waits while the cluster of a rehearsal runs. */

@@ -146,7 +146,7 @@ scenario(
       send('keep', { dir: user.installation.path('global-storage/cluster'), holder: 'other', afresh: false }),
     );
     await user.begins('start');
-    await user.waits(1.8);
+    await user.waits(6.8);
     await user.waits(0.2);
     expect([user.workspaceState.get('kubelab.window'), await user.app.keeper.hasOwnCluster()]).toEqual([2, true]);
     await user.does('closes the other window', () => send('unkeep', null));

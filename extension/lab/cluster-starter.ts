@@ -15,6 +15,8 @@ import { showBug } from '../bug-report.ts';
 import type { KubernetesVersion, WantedRelease } from '../project/kubernetes-version.ts';
 
 export interface ClusterStarter extends vscode.Disposable {
+  /** Resolves when the cluster that ran before the reload is back or has failed to start, and at once if none ran. */
+  readonly continued: Promise<unknown>;
   /** Resolves to true when the cluster is running, or to false if it did not start, after an error message. It continues a kept one. */
   ensure(): Promise<boolean>;
   /** Replaces the cluster on a shelf with an empty one. Default: the shelf of the running cluster. */
@@ -114,7 +116,8 @@ export function createClusterStarter({ lab, keeper, kubernetes, log, continueLes
   };
   const subscriptions = [lab.onState((state) => keys.update(state)), onBug(lab, reportBug), lab.onCrash((reason) => void recover(reason))];
   const continuing = continueSoon(keeper.running, ensure);
-  return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { ensure, startAfresh, continueOwn, stop });
+  const { continued } = continuing;
+  return Object.assign(vscode.Disposable.from(...subscriptions, continuing), { continued, ensure, startAfresh, continueOwn, stop });
 }
 
 async function withBootProgress(lab: LabClient, start: () => Promise<unknown>): Promise<void> {
@@ -128,11 +131,14 @@ async function withBootProgress(lab: LabClient, start: () => Promise<unknown>): 
 }
 
 /** Other extensions load before a timer fires, so the user's cluster does not wait for one. A lesson needs its restored page first. */
-function continueSoon(running: Running | undefined, ensure: () => unknown): vscode.Disposable {
-  const isUrgent = running?.shelf === 'cluster' && host.hasPorts;
-  if (isUrgent) queueMicrotask(ensure);
-  const timer = running === undefined || isUrgent ? undefined : setTimeout(ensure);
-  return { dispose: () => clearTimeout(timer) };
+function continueSoon(running: Running | undefined, ensure: () => unknown): vscode.Disposable & Pick<ClusterStarter, 'continued'> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const continued = new Promise((resolve) => {
+    if (running === undefined) resolve(false);
+    else if (running.shelf === 'cluster' && host.hasPorts) queueMicrotask(() => resolve(ensure()));
+    else timer = setTimeout(() => resolve(ensure()));
+  });
+  return { continued, dispose: () => clearTimeout(timer) };
 }
 
 /** Calls `report` once for each bug that stops the cluster. */

@@ -48,7 +48,7 @@ test('"Back to my files" returns to the user’s cluster and layout, and the les
     await user.runs('openLesson', 'lessons/paint');
     await presses(user, { type: 'start', id: 'lessons/paint', task: 1 });
     await expectCluster(user, 'Lesson’s cluster', 'learned');
-    expect(user.transcript.match(/status.*are not kept/g)).toHaveLength(1);
+    expect(user.transcript.match(/status.*Your cluster was kept/g)).toHaveLength(1);
   }));
 
 test.for([true, false])('the Kubelab terminal and the side bar come back after a lesson (with a reload: %s)', (reloads) =>

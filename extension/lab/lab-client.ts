@@ -38,7 +38,7 @@ type TerminalEvent = Extract<LabMessage, { event: 'terminal' }>;
 type SavingEvent = Extract<LabMessage, { event: 'saving' }>;
 type ExamEvent = Extract<LabMessage, { event: 'exam' }>;
 type WatchMessage = Extract<LabMessage, { event: 'watch' }>;
-type StartedLesson = Pick<LabMethods['startLesson']['result'], 'files' | 'isContinued' | 'edition'>;
+type StartedLesson = Pick<LabMethods['startLesson']['result'], 'files' | 'isContinued' | 'edition' | 'importProblem'>;
 
 export type WaitingWorker = Pick<WorkerChannel<LabEvent>, 'call' | 'onEvent'>;
 

@@ -19,7 +19,7 @@ const WINDOW_CLOSES: number = 1;
 
 export function createReturningTerminal({ extension: { workspaceState }, lab, keeper, terminals }: Services): vscode.Disposable {
   const note = (changed: vscode.Terminal): void => {
-    if (!isInPanel(changed) || changed.exitStatus?.reason === WINDOW_CLOSES || ownerOf(keeper.running) !== 'user') return;
+    if (!isInPanel(changed) || isClosedByWindow(changed) || ownerOf(keeper.running) !== 'user') return;
     void workspaceState.update(KEY, hasTerminal());
   };
   let isDue = keeper.running !== undefined;
@@ -42,6 +42,10 @@ export function createReturningTerminal({ extension: { workspaceState }, lab, ke
 /** Whether the user's own cluster had a terminal in the panel that is gone now. */
 export function isTerminalLost(workspaceState: vscode.Memento): boolean {
   return workspaceState.get(KEY) === true && !hasTerminal();
+}
+
+export function isClosedByWindow({ exitStatus }: vscode.Terminal): boolean {
+  return exitStatus?.reason === WINDOW_CLOSES;
 }
 
 function hasTerminal(): boolean {

@@ -3,6 +3,8 @@ import { vscode } from '../vscode.ts';
 import { host } from '#host';
 import type { LabOptions } from '../../lab-cluster/host/protocol.ts';
 import { entryName } from '../../webview/lesson/protocol.ts';
+import type { ContinuableWork } from '../hand-in/kept-work.ts';
+import { withChanges } from '../hand-in/unfinished-work.ts';
 import { globalStorage } from '../host/places.ts';
 import type { GuidingPage } from '../layout/layout.ts';
 import { readSetting } from '../settings.ts';
@@ -12,6 +14,7 @@ import type { NotedLesson } from './noted-lesson.ts';
 import { closeMissingFiles, reloadFiles, saveCourseFiles } from './open-files.ts';
 import type { SessionParts } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
+import { importedNotes, importNotice, importParams } from './transfer/imported-lessons.ts';
 import { ProjectFolder } from './milestones/project-folder.ts';
 
 export interface LessonStart extends LoadedLesson {
@@ -19,6 +22,8 @@ export interface LessonStart extends LoadedLesson {
   readonly task: number;
   /** Of the lesson that should continue. */
   readonly noted: NotedLesson | undefined;
+  /** The work of another computer, from which the lesson continues. */
+  readonly imported: ContinuableWork | undefined;
 }
 
 export type BegunLesson = Omit<SessionParts, 'onChange' | 'requiresOptional' | 'checker'>;
@@ -31,7 +36,7 @@ export function lessonOptions(): LabOptions {
 export async function beginLesson(
   services: CourseServices,
   page: GuidingPage & { readonly hasCoveredTab: boolean },
-  { entry: listed, lesson, folder, task, noted }: LessonStart,
+  { entry: listed, lesson, folder, task, noted, imported }: LessonStart,
   onRunning: (parts: BegunLesson) => void,
 ): Promise<void> {
   const { lab, keeper, extension } = services;
@@ -53,13 +58,17 @@ export async function beginLesson(
     vscode.window.setStatusBarMessage(`Your cluster is saved. Click “${owner}’s cluster” to switch back.`, 10_000);
   const keep = (): Promise<unknown> => keeper.open(shelf, { afresh: noted === undefined, ...(project && { isProject: true }) });
   const started = lab
-    .startLesson({ folder, task, options: lessonOptions(), ...(own && { files: own }) }, keep)
-    .then(async ({ files: changed, isContinued: isKept = false, edition }) => {
+    .startLesson({ folder, task, options: lessonOptions(), ...(own && { files: own }), ...importParams(imported) }, keep)
+    .then(async ({ files: changed, isContinued = false, edition, importProblem }) => {
+      const isKept = isContinued && imported === undefined;
       await saveCourseFiles(extension);
       await project?.write(changed);
-      const names = isKept || project ? [] : await files.replace({ ...lesson.files, ...changed });
+      const played = edition ?? lesson;
+      const changes = imported?.unfinished.folder;
+      const wanted = changes === undefined ? { ...lesson.files, ...changed } : withChanges(played.files, changes);
+      const names = isKept || project ? [] : await files.replace(wanted, changes?.changed);
       await reloadFiles(files.folder);
-      return { isContinued: isKept, replaced: names, played: edition ?? lesson };
+      return { isContinued: isKept, replaced: names, played, notice: imported && importNotice(imported, importProblem) };
     });
   // A task without a file of its own continues with that of the task before.
   const named = [...lesson.tasks.slice(0, task + 1).reverse(), ...lesson.tasks].find((each) => each.open !== undefined)?.open;
@@ -68,7 +77,7 @@ export async function beginLesson(
   const arrange = async (): Promise<void> => {
     const [layout, place] = [services.layout(), host.uriOf(files.folder)];
     // A solution may write the file, and the learner may have removed it before a reload.
-    const isCertain = noted === undefined && (open === undefined || Object.hasOwn(own ?? lesson.files, open));
+    const isCertain = noted === undefined && imported === undefined && (open === undefined || Object.hasOwn(own ?? lesson.files, open));
     // A lesson that continues does not open a page that the learner has closed.
     if (!isCertain && (await started).isContinued && !page.isOpen) {
       if (page.hasCoveredTab && !services.terminals.needsTrust) await layout.openTerminal(place, { preserveFocus: true });
@@ -83,10 +92,11 @@ export async function beginLesson(
     // A reset may have removed files.
     await closeMissingFiles(files.folder);
   };
-  const running = started.then(({ isContinued, replaced, played }) => {
+  const running = started.then(({ isContinued, replaced, played, notice }) => {
     const state = lab.lesson;
     if (state === undefined) throw new Error('The cluster was stopped.');
-    onRunning({ services, entry, lesson: played, files, state, replaced, task, continued: isContinued ? noted : undefined });
+    const continued = isContinued ? noted : imported && importedNotes(entry.id, imported);
+    onRunning({ services, entry, lesson: played, files, state, replaced, notice, task, continued });
   });
   await Promise.all([running, arrange()]);
 }

@@ -6,29 +6,19 @@ import { shippedPath } from '../host/places.ts';
 import type { Step } from '../../lab-cluster/features/paths/course-types.ts';
 import { chosenPath, whereToContinue } from '../../lab-cluster/features/paths/path-state.ts';
 import { hashOf } from '../../webview/home/routes.ts';
-import {
-  type EndPage,
-  entryName,
-  firstTask,
-  type FromPage,
-  type LessonAction,
-  type MomentPage,
-  type Page,
-  resultText,
-  type RunningPage,
-} from '../../webview/lesson/protocol.ts';
+import { firstTask, type FromPage, type LessonAction, type Page, resultText, type RunningPage } from '../../webview/lesson/protocol.ts';
 import { EXAM_RUNS, MockExams } from '../exams/mock-exams.ts';
 import { sittingKindOf } from '../exams/running-exam.ts';
 import { Home } from '../home/home.ts';
-import { ClassPage } from '../hand-in/class-page.ts';
-import { HandIns } from '../hand-in/hand-ins.ts';
+import { Homework } from '../hand-in/homework.ts';
+import type { ContinuableWork, PendingImport } from '../hand-in/kept-work.ts';
 import { ownerOf } from '../lab/cluster-owner.ts';
 import { textOf } from '../lab/errors.ts';
 import { showError, showInformation } from '../notifications.ts';
 import { writeAnalogy } from '../settings.ts';
 import { lessonPageType } from '../window/registry.ts';
 import { beginLesson, type BegunLesson } from './begin-lesson.ts';
-import { Catalog, type CatalogEntry, type LoadedLesson, typedText } from './catalog.ts';
+import { Catalog, typedText } from './catalog.ts';
 import { exampleEntry, interruptedStep, mayInterrupt } from './example.ts';
 import { createLessonEditor } from './lesson-editor.ts';
 import { noteAttempt, noteForReload, noteProgress } from './lesson-notes.ts';
@@ -42,21 +32,20 @@ import { lessonAmong, type NotedLesson } from './noted-lesson.ts';
 import { saveCourseFiles } from './open-files.ts';
 import { openReport } from './open-report.ts';
 import { PagePanel } from './page-panel.ts';
+import { pageAt, type Place, titleOf } from './place.ts';
 import { ProgressStore } from './progress-store.ts';
 import type { CourseServices } from './services.ts';
 import { RunningLesson } from './running-lesson.ts';
 import { runningPage } from './running-page.ts';
 import { Teacher } from './teacher.ts';
+import { importedWork, mayContinueImported } from './transfer/imported-lessons.ts';
 import { Checker } from './milestones/checker.ts';
 import { Detours } from './milestones/detours.ts';
 
-/** Where the learner is. `lesson` is the running lesson, or a link to Home while none runs. */
-type Place =
-  | { readonly at: 'lesson' }
-  | { readonly at: 'reading'; readonly entry: CatalogEntry; readonly lesson: LoadedLesson['lesson']; readonly isPreview?: true }
-  | { readonly at: 'moment'; readonly page: MomentPage | EndPage }
-  | { readonly at: 'starting'; readonly entry: CatalogEntry }
-  | { readonly at: 'broken'; readonly entry: CatalogEntry; readonly problems: readonly string[] };
+interface StartOptions {
+  readonly opensPage?: boolean;
+  readonly imported?: ContinuableWork;
+}
 
 const IS_RECORDING = 'A lesson is being recorded. Run “Kubelab: Stop Recording” first.';
 const nextWorkerDelayMs = { page: 300, lesson: 2_000 };
@@ -64,12 +53,12 @@ const nextWorkerDelayMs = { page: 300, lesson: 2_000 };
 export class Course implements vscode.Disposable {
   readonly tree: LessonsTree;
   readonly progress: ProgressStore;
+  readonly homework: Homework;
   readonly teacher: Teacher;
   readonly exams: MockExams;
   readonly home: Home;
   readonly #services: CourseServices;
   readonly #catalog: Catalog;
-  readonly #handIns: HandIns;
   readonly #checker: Checker;
   readonly #preparer: LessonPreparer;
   readonly #detours: Detours;
@@ -94,7 +83,7 @@ export class Course implements vscode.Disposable {
     const reader = new LessonWorker(workerFile);
     this.#services = services;
     this.#catalog = new Catalog(extension, reader);
-    this.#preparer = new LessonPreparer(services, this.#catalog);
+    this.#preparer = new LessonPreparer(services, this.#catalog, (id) => this.#importedWork(id));
     this.#panel = new PagePanel(extension.extensionUri, { type: lessonPageType, name: 'Lesson', script: 'lesson.js', titleOf });
     this.progress = new ProgressStore(extension);
     this.tree = new LessonsTree(view, refreshView);
@@ -124,11 +113,10 @@ export class Course implements vscode.Disposable {
     });
     this.#checker = new Checker(services.lab);
     this.#detours = this.#createDetours();
-    const homework = { services, catalog: this.#catalog, progress: this.progress, home: this.home };
-    this.#handIns = new HandIns({ ...homework, running: () => this.#running, showRunning: () => this.open() });
+    const controls = { running: () => this.#running, showRunning: () => this.open(), start: this.start.bind(this) };
+    this.homework = new Homework({ services, catalog: this.#catalog, progress: this.progress, home: this.home, ...controls });
     this.#subscriptions = vscode.Disposable.from(
-      this.#handIns,
-      new ClassPage(homework),
+      this.homework,
       this.exams,
       this.home,
       ...this.#listen(),
@@ -194,30 +182,8 @@ export class Course implements vscode.Disposable {
   /** What the lesson page shows now. */
   get page(): Page {
     const place = this.#place;
-    switch (place.at) {
-      case 'moment':
-        return place.page;
-      case 'starting':
-        return { kind: 'starting', entry: place.entry };
-      case 'broken':
-        return { kind: 'broken', entry: place.entry, problems: place.problems };
-      case 'reading': {
-        const { entry, lesson, isPreview } = place;
-        const running = this.#running?.isOver === false ? this.#running.entry.title : undefined;
-        return {
-          kind: 'reading',
-          entry,
-          lesson,
-          record: this.progress.of(entry.id),
-          hasClock: this.progress.hasClock,
-          hasClass: this.progress.learner.hasClass,
-          running,
-          ...(isPreview && { isPreview }),
-        };
-      }
-      case 'lesson':
-        return this.#runningPage() ?? { kind: 'start' };
-    }
+    if (place.at === 'lesson') return this.#runningPage() ?? { kind: 'start' };
+    return pageAt(place, this.progress, this.#running?.isOver === false ? this.#running.entry.title : undefined);
   }
 
   get runningKind(): string | undefined {
@@ -267,9 +233,25 @@ export class Course implements vscode.Disposable {
   /** Replaces the cluster with that of a lesson, at the beginning of one of its tasks. "Continue at task" finds a waiting cluster again. */
   async start(id: string, task: number): Promise<void> {
     if (this.#catalog.find(id)?.example !== undefined) return this.#start(id, task, undefined);
+    const imported = this.#running?.entry.id === id ? undefined : await this.#importedWork(id);
+    if (imported?.unfinished.task === task && (await this.#mayContinueImported(id, imported))) return this.#continueImported(id, imported);
     const waiting = this.#waitingLesson(id);
     if (task !== 0 && waiting?.id === id && waiting.task === task) return this.resume(waiting);
     if (await this.#mayReplaceWaiting(id)) await this.#start(id, task, undefined);
+  }
+
+  async #importedWork(id: string): Promise<PendingImport | undefined> {
+    const entry = this.#catalog.find(id);
+    return entry && importedWork(this.homework.handIns.works, this.progress, entry);
+  }
+
+  async #mayContinueImported(id: string, imported: PendingImport): Promise<boolean> {
+    const entry = this.#catalog.find(id);
+    return entry !== undefined && mayContinueImported({ services: this.#services, handIns: this.homework.handIns }, entry, imported);
+  }
+
+  async #continueImported(id: string, imported: ContinuableWork): Promise<void> {
+    if (await this.#mayReplaceWaiting(id)) await this.#start(id, imported.unfinished.task, undefined, { imported });
   }
 
   async #openStep({ kind, id, recordId }: Pick<Step, 'kind' | 'id' | 'recordId'>): Promise<void> {
@@ -281,6 +263,8 @@ export class Course implements vscode.Disposable {
         .layout()
         .releaseHome()
         .then(() => this.exams.openTask(id.replace('task/', '')));
+    const imported = await this.#importedWork(recordId);
+    if (imported !== undefined && (await this.#mayContinueImported(recordId, imported))) return this.#continueImported(recordId, imported);
     const isUnfinished = (noted: NotedLesson | undefined): boolean => noted?.id === recordId && noted.isOver !== true;
     if (isUnfinished(this.#waitingLesson(recordId))) return this.resume(this.#waitingLesson(recordId));
     if (isUnfinished(lessonAmong([keeper.running]))) {
@@ -353,6 +337,7 @@ export class Course implements vscode.Disposable {
     if (this.exams.running === 'practice') this.exams.panel.dispose();
     if (['lesson', 'example'].includes(ownerOf(keeper.running)) || this.#detours.checked !== undefined) {
       if (this.#running !== undefined) noteForReload(this.#running, this.#services);
+      this.homework.handIns.keepRunning();
       void starter.stop();
     }
     this.#panel.dispose();
@@ -366,11 +351,11 @@ export class Course implements vscode.Disposable {
     const lesson = noted as NotedLesson;
     if (lesson.example !== undefined) this.#catalog.example = await exampleEntry(this.#services, this.#catalog, lesson.example);
     if (this.#catalog.find(lesson.id) === undefined) await this.#catalog.scan();
-    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson, opensPage);
+    this.#continuing = this.#start(lesson.id, lesson.example?.task ?? this.progress.of(lesson.id).task, lesson, { opensPage });
     await this.#continuing;
   }
 
-  async #start(id: string, task: number, noted: NotedLesson | undefined, opensPage = true): Promise<void> {
+  async #start(id: string, task: number, noted: NotedLesson | undefined, { opensPage = true, imported }: StartOptions = {}): Promise<void> {
     const entry = this.#catalog.find(id);
     if (entry === undefined || this.#isStarting) return;
     const { keeper, clusterView } = this.#services;
@@ -381,17 +366,19 @@ export class Course implements vscode.Disposable {
     try {
       const lessonWaits = entry.example !== undefined && ownerOf(keeper.running) === 'lesson' && keeper.isKept;
       if (noted === undefined && !lessonWaits && !(await this.#mayReplaceCluster(`The ${entry.example ? 'example' : entry.kind}`))) return;
+      if (this.#running?.entry.id !== id) this.homework.handIns.keepRunning();
       this.#place = { at: 'starting', entry };
       this.#arranging = new Promise((resolve) => (arranged = resolve));
       if (opensPage) await layout.announceLesson(this.#panel);
       this.#update();
       const loaded = await this.#catalog.load(entry.texts ?? entry.folder, typedText(entry.folder), this.#services.lab);
       if ('lesson' in loaded) {
-        const start = { ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted };
+        const start = { ...loaded, entry, task: task < loaded.lesson.tasks.length ? task : 0, noted, imported };
         const begin = (): Promise<void> => beginLesson(this.#services, this.#panel, start, (parts) => this.#begin(parts));
         const hiding = loaded.lesson.kind === 'drill' ? 'drill' : loaded.lesson.tasks[task]?.question && 'question';
         await clusterView.whileStarting(hiding, begin);
         this.#running?.revealLine();
+        if (noted === undefined && entry.example === undefined) this.homework.handIns.noteStart(entry);
       } else this.#place = { at: 'broken', entry, problems: loaded.problems };
     } catch (error) {
       this.#place = { at: 'broken', entry, problems: [textOf(error)] };
@@ -498,14 +485,14 @@ export class Course implements vscode.Disposable {
     const running = this.#running;
     if (running === undefined) return;
     if (running.entry.example !== undefined) {
-      this.#handIns.noteExample(running);
+      this.homework.handIns.noteExample(running);
       noteForReload(running, this.#services);
       return this.#update();
     }
     const hasEnded = running.isOver && !this.#wasOver;
     this.#wasOver = running.isOver;
     noteProgress(running, this.progress);
-    this.#handIns.note(running);
+    this.homework.handIns.note(running);
     noteForReload(running, this.#services);
     if (hasEnded) void noteAttempt(running, this.progress, this.#services);
     const page = this.#runningPage();
@@ -592,8 +579,4 @@ export class Course implements vscode.Disposable {
     const running = this.#running;
     return running && { ...runningPage(this.#services, running, facts), origin: this.#detours.originOf(running.entry.id) };
   }
-}
-
-function titleOf(page: Page): string {
-  return page.kind === 'start' ? 'Lesson' : entryName(page.entry);
 }

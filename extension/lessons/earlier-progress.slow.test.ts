@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { courseIndex } from '../../scripts/lib/course-index.mjs';
 import { lessonRows } from './lesson-rows.ts';
 import { intactRecords, joinedRecord } from './saved-progress.ts';
-import { fittedRecords, savedIndex } from './earlier-progress.ts';
-import type { Attempt, LessonRecord } from '../../lab-cluster/features/paths/course-types.ts';
+import { fittedRecords, savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
+import type { LessonRecord } from '../../lab-cluster/features/paths/course-types.ts';
 
 const entries = courseIndex();
 /** The required tasks in release 0.18.0. */
@@ -44,8 +44,8 @@ test('a new task counts as skipped for a learner who was offered it', () => {
 
 const finishedWith = (...doneTasks: number[]): LessonRecord => ({ isFinished: true, task: 0, doneTasks });
 
-function fitted(id: string, record: LessonRecord, attempts: readonly Attempt[] = []): LessonRecord {
-  return fittedRecords(new Map([[id, record]]), () => attempts).get(id) as LessonRecord;
+function fitted(id: string, record: LessonRecord): LessonRecord {
+  return fittedRecords(new Map([[id, record]]), () => []).get(id) as LessonRecord;
 }
 
 test.each([
@@ -58,17 +58,4 @@ test.each([
   expect([savedIndex(id, { revision }, old), savedIndex(id, { revision: 'present' }, old)]).toEqual([now, old]);
   const doneLater = joinedRecord(fitted(id, finishedWith(0)), finishedWith(old));
   expect(fitted(id, doneLater).doneTasks).toEqual([0, old]);
-});
-
-test('a new task keeps the mark that it earned in release 0.26.0', () => {
-  for (const more of [{ isFinished: false }, { requiredTasks: 8 }, { task: 7 }, { doneTasks: [6, 7] }])
-    expect(fitted('lessons/first-pod', { ...finishedWith(6), ...more }).doneTasks).toContain(6);
-  const goals = [{ title: 'It sends every request to shop-v2', points: 1, isMet: true }];
-  const results = [{ step: 'lesson/gateway', goals, points: 1, maxPoints: 1, hints: 0, usedSolution: false }];
-  expect(fitted('lessons/gateway', finishedWith(6), [{ id: 'a', atMs: 0, seed: 1, results }]).doneTasks).toEqual([6]);
-});
-
-test('a saved question that needs the timeline does not return', () => {
-  const missed = [{ task: 1, attempt: 'a', given: '', ask: 'How many pods did it have at first?', choices: [], atMs: 0, round: 0 }];
-  expect(fitted('lessons/time', { ...finishedWith(), missed }).missed).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { host } from '#host';
 import { posix } from '../../lab-cluster/base/text/slash-paths.ts';
 import type { LessonFolder } from '../../lab-cluster/index.ts';
+import { earlierDrillFolder } from '../../lab-cluster/migrations/drill-folder.ts';
 import { contentProblem, nameProblem, portableName } from '../terminal/file-names.ts';
 import { PathCheck } from '../terminal/real-folder.ts';
 import { vscode } from '../vscode.ts';
@@ -11,6 +12,13 @@ import { isInside, lessonsFolder } from './folder-paths.ts';
 /** The name of the folder for `id`, and a key that tells it from others of that name. */
 export function folderNames(id: string): { readonly key: string; readonly name: string } {
   return { key: host.sha256(id).slice(0, 8), name: portableName(posix.basename(id).replace(/[^\w-]/g, '_')) };
+}
+
+/** The prompt shows the folder, and the drill's own name could give its cause away. */
+async function drillFolderName(home: string, ownName: string): Promise<string> {
+  const entries = (await host.files.exists(home)) ? await host.files.list(home) : [];
+  const present = entries.map(({ name }) => name);
+  return earlierDrillFolder(ownName, present) ?? 'drill';
 }
 
 export class LearnerFiles {
@@ -26,8 +34,7 @@ export class LearnerFiles {
   static async open(storage: string, id: string): Promise<LearnerFiles> {
     const { key, name: ownName } = folderNames(id);
     const home = host.path.join(lessonsFolder(storage), key);
-    // The prompt shows the folder, and the name of a drill can tell its cause. A folder of an earlier release keeps its name.
-    const name = id.startsWith('drills/') && !(await host.files.exists(host.path.join(home, ownName))) ? 'drill' : ownName;
+    const name = id.startsWith('drills/') ? await drillFolderName(home, ownName) : ownName;
     const files = LearnerFiles.at(host.path.join(home, name));
     await files.#findCopies();
     return files;
@@ -68,10 +75,13 @@ export class LearnerFiles {
     return readFolder(this.folder);
   }
 
-  /** Makes these the only files of the folder. Returns the names of those that now have a copy. */
-  async replace(files: LessonFolder): Promise<readonly string[]> {
+  /**
+   * Makes these the only files of the folder. Returns the names of those that now have a copy.
+   * `edited`: those of them that are the learner's work from another computer, so that a later reset keeps a copy of them too.
+   */
+  async replace(files: LessonFolder, edited: LessonFolder = {}): Promise<readonly string[]> {
     const others = Object.keys(await this.read()).filter((name) => !Object.hasOwn(files, name));
-    return this.#change([...others.map((name) => [name, undefined] as const), ...Object.entries(files)]);
+    return this.#change([...others.map((name) => [name, undefined] as const), ...Object.entries(files)], edited);
   }
 
   /** Returns the names of the files that now have a copy. */
@@ -99,7 +109,10 @@ export class LearnerFiles {
     if ((await host.files.exists(home)) && (await host.files.list(home)).length === 0) await vscode.workspace.fs.delete(host.uriOf(home));
   }
 
-  async #change(changes: readonly (readonly [name: string, text: string | undefined])[]): Promise<readonly string[]> {
+  async #change(
+    changes: readonly (readonly [name: string, text: string | undefined])[],
+    edited: LessonFolder = {},
+  ): Promise<readonly string[]> {
     const present = new Map(Object.entries(await this.read()));
     const written = await this.#written();
     const copies = await this.#freeCopyFolder();
@@ -114,7 +127,7 @@ export class LearnerFiles {
         () => false,
       );
       if (!isAllowed) continue;
-      const own = present.get(name);
+      const own = present.get(name) ?? (await this.#unlistedText(file));
       if (own !== undefined && own !== text && own !== written.get(name)) {
         await host.files.writeText(host.path.join(copies, name), own);
         this.#newestCopies.set(name, host.path.join(copies, name));
@@ -125,11 +138,17 @@ export class LearnerFiles {
         written.delete(name);
       } else {
         if (own !== text) await host.files.writeText(file, text);
-        written.set(name, text);
+        if (Object.hasOwn(edited, name)) written.delete(name);
+        else written.set(name, text);
       }
     }
     await host.files.writeText(this.#writtenFile, JSON.stringify([...written]));
     return copied;
+  }
+
+  /** `read` leaves out hidden files, but an edit of one needs a copy too. */
+  async #unlistedText(file: string): Promise<string | undefined> {
+    return (await host.files.exists(file)) ? host.files.readText(file).catch(() => undefined) : undefined;
   }
 
   async #written(): Promise<Map<string, string>> {

@@ -7,7 +7,7 @@ import type { NotedLesson } from './noted-lesson.ts';
 import type { ProgressStore } from './progress-store.ts';
 import type { RunningLesson } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
-import { savedIndex } from './earlier-progress.ts';
+import { savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
 
 export function noteForReload({ entry, drill, record, hasOwnObjects, isOver, attempt }: RunningLesson, { keeper }: CourseServices): void {
   const lesson: NotedLesson = { id: entry.id, drill: drill?.save(), title: entry.title, task: record.task, hasOwnObjects, isOver, attempt };

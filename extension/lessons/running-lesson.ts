@@ -19,7 +19,7 @@ import { withoutDetails } from '../home/left-cluster.ts';
 import type { Checker } from './milestones/checker.ts';
 import { ProjectFolder } from './milestones/project-folder.ts';
 import { RunningMilestone } from './milestones/running-milestone.ts';
-import { savedIndex } from './earlier-progress.ts';
+import { savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
 
 /** A report of a broken lesson has at most this many of the learner's commands. */
 const maxCommands = 100;
@@ -34,6 +34,8 @@ export interface SessionParts {
   readonly state: LessonState;
   /** The files whose edits the start has replaced. */
   readonly replaced: readonly string[];
+  /** What the page says at first, above the task. */
+  readonly notice: string | undefined;
   /** The index of the task that the learner has asked for. */
   readonly task: number;
   /** The notes of the attempt that continues. */
@@ -61,7 +63,7 @@ export class RunningLesson implements vscode.Disposable {
   #state: LessonState;
   #shown: number;
   #includesOptional: boolean;
-  #notice = '';
+  #notice: string;
   /** A file that the page names and the folder lacks. */
   #missingFile: string | undefined;
   #replaced: readonly string[];
@@ -88,6 +90,7 @@ export class RunningLesson implements vscode.Disposable {
     this.#hint?.take(state);
     this.#shown = state.current < this.taskCount ? state.current : lesson.tasks.length;
     this.#replaced = parts.replaced;
+    this.#notice = parts.notice ?? '';
     const onTimeUp = (): void => {
       this.#revealCauses();
       parts.onChange();

@@ -8,7 +8,7 @@ import type { RunningPage } from '../../webview/lesson/protocol.ts';
 import { readSetting } from '../settings.ts';
 import type { RunningLesson } from './running-lesson.ts';
 import type { CourseServices } from './services.ts';
-import { savedIndex } from './earlier-progress.ts';
+import { savedIndex } from '../../lab-cluster/migrations/moved-tasks.ts';
 
 interface CourseFacts {
   readonly index: CourseIndex;

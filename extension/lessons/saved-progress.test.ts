@@ -15,7 +15,7 @@ test('reads what it has written, also for unknown lessons', () => {
 });
 
 test('reads the progress of release 0.1.0, and the course still has each of its lessons', () => {
-  const file = new URL('../../lab-cluster/testing/testdata/saved-by-0.1.0/course-progress.json', import.meta.url);
+  const file = new URL('../../lab-cluster/migrations/testdata/saved-by-0.1.0/course-progress.json', import.meta.url);
   const data = JSON.parse(readFileSync(file, 'utf8')) as { lessons: object };
   expect(readProgress(data)).toEqual(new Map(Object.entries(data.lessons)));
   const ids = ['lessons', 'drills'].flatMap((part) =>
@@ -43,7 +43,7 @@ test('an import loses nothing that the learner has achieved on either computer',
     ['c', begun],
   ]);
   expect(Object.fromEntries(joinedRecords(own, imported))).toEqual({
-    a: { isFinished: true, task: 2, doneTasks: [0, 1, 2] },
+    a: { isFinished: true, task: 0, doneTasks: [0, 1, 2] },
     b: drill(7),
     c: begun,
   });

@@ -64,7 +64,7 @@ export function parsedJson(text: string): unknown {
   }
 }
 
-function isCount(value: unknown): value is number {
+export function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
@@ -83,14 +83,19 @@ export function joinedRecord(older: LessonRecord, newer: LessonRecord): LessonRe
   };
 }
 
-/** Each lesson continues at the later of its two tasks. */
 export function joinedRecords(own: Records, imported: Records): Records {
   const joined = new Map(own);
   for (const [id, record] of imported) {
     const known = own.get(id) ?? noRecord;
-    joined.set(id, { ...joinedRecord(known, record), task: Math.max(known.task, record.task) });
+    joined.set(id, { ...joinedRecord(known, record), task: laterTask(known, record) });
   }
   return joined;
+}
+
+/** A finished lesson is further than an unfinished one, although it starts again at its first task. */
+function laterTask(a: LessonRecord, b: LessonRecord): number {
+  if (a.isFinished === b.isFinished) return Math.max(a.task, b.task);
+  return a.isFinished ? a.task : b.task;
 }
 
 function better(a: Score | undefined, b: Score | undefined): Score | undefined {

@@ -2,7 +2,7 @@
 import type { LinkOutcome } from '../../lab-cluster/features/links/run-link.ts';
 import type { WrittenLink } from '../../lab-cluster/features/links/write-link.ts';
 import type { LabState } from '../../lab-cluster/host/protocol.ts';
-import { clockOf, missingText, RELEASE } from '../../lab-cluster/index.ts';
+import { clockOf, RELEASE, reopenedText } from '../../lab-cluster/index.ts';
 import { named } from '../terminal/sentences.ts';
 import type { MadeLink } from './link-support.ts';
 
@@ -19,10 +19,11 @@ export function describeLink(
   const length = `The link has ${fragment.length.toLocaleString('en')} characters.`;
   const warnings = [
     isPast &&
-      'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “Live” first.',
+      'The picture shows the past, so the link leaves out everything that happened later. To share the present, click “To now” first.',
     secrets.length > 0 && `Anyone with the link can read its Secrets and passwords, including deleted ones. Found: ${named(secrets)}.`,
     !isExact && 'The history is too long for a link. It holds the objects, volumes and faults, and every process restarts.',
-    !hasResult && 'The link holds the history without the resulting objects and volumes, so a later release may open it differently.',
+    !hasResult &&
+      'The objects and volumes are too large for a link. It holds only the history, so a later release may open it differently. A session file keeps them.',
     leftOut.length > 0 &&
       `Left out as not found, passed through the shell, outside the terminal’s folder, hidden, binary, oddly named, too large or too many: ${named(leftOut)}.`,
     fragment.length > LONG_CHARACTERS &&
@@ -39,11 +40,12 @@ export function contentText(files: readonly string[], commands: readonly string[
 
 export function openedText(outcome: LinkOutcome, state: LabState | null): { readonly text: string; readonly isWarning: boolean } {
   const paused = `The cluster is paused at ${clockOf(state?.timeUs ?? 0)}`;
-  if (outcome.type === 'exact') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
-  if (outcome.type === 'stored') {
-    const { release, missing } = outcome;
-    const why = release === undefined ? 'The link has no history' : `${originText(release)}. Its history does not replay here`;
-    return { text: `${why}, so its stored state was opened. ${missingText(missing)} ${paused}.`, isWarning: true };
+  if (outcome.type === 'replayed') return { text: `${paused}, exactly as it was shared.`, isWarning: false };
+  if (outcome.type === 'stored' || outcome.type === 'repeated') {
+    const { release } = outcome;
+    const why = release === undefined ? 'The link has no history' : `${originText(release)}, so its history does not replay exactly`;
+    const missing = outcome.type === 'stored' ? outcome.missing : [];
+    return { text: `${why}. ${reopenedText(outcome, missing)} ${paused}.`, isWarning: outcome.type === 'stored' };
   }
   if (outcome.type === 'script') {
     const ended = outcome.exitCode === 0 ? 'have run' : `ended with exit code ${outcome.exitCode}`;

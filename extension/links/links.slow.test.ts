@@ -115,7 +115,7 @@ test('a link names the folders, charts and bases that lie beyond the first 2,000
 
 test.each([
   ['the present while a replay runs', true, '1 command.'],
-  ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past.*“Live”'],
+  ['the past at which the picture stands, with a warning', false, '0 commands.*The picture shows the past.*“To now”'],
 ])('a link has %s', (_, isPlaying, expected) =>
   withUser({ files }, async (user) => {
     await user.waits(2);
@@ -245,8 +245,10 @@ test.each([
 
 test('a link whose replay differs names what did not open', () => {
   const missing = ['a', 'b'].map((name) => ({ type: 'fault', name }) as const);
-  const { text } = openedText({ type: 'stored', release: '0.0.1', missing }, null);
-  expect(text).toMatch(/^Kubelab 0\.0\.1 made .* history does not replay .* Also missing: the faults “a” and “b”\./);
+  const { text } = openedText({ type: 'stored', hasPast: true, release: '0.0.1', missing }, null);
+  expect(text).toMatch(
+    /^Kubelab 0\.0\.1 made .* history does not replay exactly\..* Also missing: the faults “a” and “b”\..* repeated by this version/,
+  );
 });
 
 test('an overlay of a link uses its own base, and none outside its folder', () =>

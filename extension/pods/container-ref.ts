@@ -60,3 +60,8 @@ function rankOf({ metadata, status }: Pod): number {
   if (metadata.deletionTimestamp !== undefined || status?.phase !== 'Running') return 2;
   return status.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true ? 0 : 1;
 }
+
+/** For the name of a terminal. */
+export function containerTitle({ pod, container }: ContainerRef): string {
+  return pod === container ? pod : `${pod} (${container})`;
+}

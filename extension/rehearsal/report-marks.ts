@@ -134,6 +134,6 @@ export class ReportMarks implements vscode.CodeActionProvider, vscode.Disposable
   #messageOf(remark: Remark): string {
     const { what, scenarios, because } = remark;
     if (remark.isOfChange) return `${because}.`;
-    return `${this.followed.report.notJudged.includes(remark) ? 'Not judged: ' : ''}${what} (${scenarios.join(', ')}), because ${because}.`;
+    return `${this.followed.report.notJudged.includes(remark) ? 'Open question: ' : ''}${what} (${scenarios.join(', ')}), because ${because}.`;
   }
 }

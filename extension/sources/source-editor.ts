@@ -15,6 +15,7 @@ import { AppliedPlaces } from './applied-places.ts';
 import { Choices } from './choices.ts';
 import { lastParts, titleOf } from './file-names.ts';
 import { applyFolder } from './folder/apply-folder.ts';
+import { confirmNeed } from './folder/confirm-need.ts';
 import { deleteFolder } from './folder/delete-folder.ts';
 import { createFolderDrawer } from './folder/folder-preview.ts';
 import { askVersion } from './folder/folder-questions.ts';
@@ -140,6 +141,10 @@ export class SourceEditor implements SourceCommands, vscode.Disposable {
 
   async applyAgain(request: ProjectRequest): Promise<void> {
     await this.#once(request.paths[0] ?? '', () => this.#apply(request));
+  }
+
+  confirmNeed(root: string, need: string): Promise<void> {
+    return confirmNeed(root, need);
   }
 
   versionOf(folder: vscode.Uri): Promise<ProjectRequest | undefined> {

@@ -30,6 +30,8 @@ export interface SourceCommands {
   applyWorkspace(): Promise<void>;
   /** Applies the same version of a folder as before, with its files as they are now. */
   applyAgain(request: ProjectRequest): Promise<void>;
+  /** Notes in the config of the repository at `root` that the user's cluster has this need. */
+  confirmNeed(root: string, need: string): Promise<void>;
   /** Asks which version of a folder counts, if it has several. Undefined if the user cancels. */
   versionOf(folder: vscode.Uri): Promise<ProjectRequest | undefined>;
   /** Asks for the overlay, the values files, or with the topic `release` for the release. */

@@ -28,7 +28,7 @@ export async function openSession(app: App, argument?: unknown): Promise<void> {
     if (opened === undefined) return;
     const sentence = `${name}: ${opened.text} A bookmark keeps the cluster that ran before.`;
     app.log(sentence);
-    if (opened.outcome === 'diverged' || opened.missing.length > 0) void showWarning(sentence);
+    if (opened.hasDiverged || opened.missing.length > 0) void showWarning(sentence);
     else void showInformation(sentence);
   } catch (error) {
     throw new Error(`Cannot open ${name}: ${textOf(error)}.`);

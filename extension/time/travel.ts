@@ -46,7 +46,9 @@ export async function fork(app: App, argument?: unknown): Promise<void> {
   const result = point && (await withReplay(app, 'Forking', app.lab.call('fork', point)));
   if (point === undefined || result === undefined) return;
   const how = result.isExact ? '' : ' The log of inputs ends earlier, so etcd was restored and every process has restarted.';
-  announceFork(app, `The cluster continues from ${pointText(point)}.${how}`, result.left);
+  const isRepeated = result.state.past?.repeatedUntilUs === result.state.timeUs;
+  const past = isRepeated ? ' This past was repeated by this version of kubelab, so it may differ from the original.' : '';
+  announceFork(app, `The cluster continues from ${pointText(point)}.${how}${past}`, result.left);
 }
 
 /** Says what happened, and offers the way back. */

@@ -78,7 +78,7 @@ test('after a lesson, an edit shows its effect, each mistake has a way on, and a
 });
 
 test('a shared and an embedded link open at their box and moment', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   await tab.type('k run web --image=nginx:1.27; k wait --for=condition=Ready pod/web');
   await tab.untilTerminalShows('condition met');
   await tab.cluster.locator('.in-picture svg [data-object="pods/default/web"]').first().press('Enter');

@@ -12,14 +12,14 @@ const manifests = together(
 );
 
 test('Apply Folder ends on a mistake whose fix leads to the known route, and the result survives a reload', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const card = (text: string | RegExp) => tab.cluster.locator('.card.report').filter({ hasText: text });
   const press = (name: string) => tab.cluster.getByRole('button', { name, exact: true }).click();
   await openText(tab, 'kiosk.yaml', manifests);
   await runCommand(tab, 'Apply Folder');
   await card('Service kiosk has no endpoints').waitFor();
   await press('Fix and apply');
-  await card('Looking good').waitFor();
+  await card('We found no mistakes').waitFor();
   expect(await tab.editorText()).not.toContain('kisok');
   await tab.cluster
     .getByRole('button', { name: /^Service kiosk \(|^Open$/ })

@@ -104,7 +104,7 @@ test('a copy of the progress takes the café to another browser', options, async
   const other = await newProfile((await profile()).browser() as Browser);
   onTestFinished(() => other.close());
   const { url } = await site();
-  const second = await ready(PageTab.open(other, `${url}#playground`));
+  const second = await ready(PageTab.open(other, `${url}#/playground`));
   await upload(second, { 'progress.json': text }, () => runCommand(second, 'Import Course Progress'));
   await message(second, 'The files of your project cafe are here too').waitFor();
   await second.page.goto(`${url}#/lesson/cafe-pod`);

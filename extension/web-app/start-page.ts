@@ -33,8 +33,8 @@ export async function startPage(early: EarlyPage): Promise<void> {
   const navigation = new Navigation(shell, app, places);
   addPageCommands(shell, app, places);
   commands.register('kubelab.page.showWork', () => navigation.showWork());
-  protectProgress(shell, app.course.load().progress);
-  addRescueCommands(shell, app.course.load().progress);
+  protectProgress(shell, app.course.load());
+  addRescueCommands(shell, app.course.load().homework.transfer);
   document.getElementById('loading')?.remove();
   navigation.start(addLinks(shell, app, places, navigation));
   early.handOver(shell.run);

@@ -1,8 +1,9 @@
 // Shows objects of the cluster as read-only documents: their present or earlier YAML, their description, and a Secret's values.
-// Open documents are updated.
+// Open documents are updated. They are files of a file system, because VS Code restores the tabs of no other documents after a reload.
 import type { KubernetesVersion } from '../project/kubernetes-version.ts';
 import { vscode } from '../vscode.ts';
 import { chosenRelease, type KubeObject, type ObjectList } from '../../lab-cluster/index.ts';
+import { liveScheme } from '../../lab-cluster/manifests/validation/live-edit.ts';
 import type { ManifestClient } from '../editor/manifest-client.ts';
 import { describe } from '../kube/describe.ts';
 import { isFailure, type KubeApi } from '../../lab-cluster/clients/kubectl/kube-api.ts';
@@ -16,9 +17,9 @@ import { textOf } from '../lab/errors.ts';
 import type { ServiceAddresses } from '../lab/service-addresses.ts';
 import type { Columns } from '../layout/editor-columns.ts';
 import { throttle } from '../lab/throttle.ts';
+import { objectScheme as scheme } from './registry.ts';
 import { secretValues } from './secret-values.ts';
 
-const scheme = 'kubelab';
 const refreshMs = 500;
 
 interface Sources {
@@ -29,9 +30,10 @@ interface Sources {
   readonly columns: Columns;
   readonly addresses: ServiceAddresses;
   readonly kubernetes: KubernetesVersion;
+  readonly untilBack: () => Promise<void>;
 }
 
-export class ObjectDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
+export class ObjectDocuments implements vscode.FileSystemProvider, vscode.Disposable {
   readonly #api: KubeApi;
   readonly #reader: ManifestClient;
   readonly #lab: LabClient;
@@ -40,12 +42,16 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   readonly #columns: Columns;
   readonly #addresses: ServiceAddresses;
   readonly #kubernetes: KubernetesVersion;
-  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
+  readonly #untilBack: () => Promise<void>;
+  readonly #changed = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
+  /** VS Code reads a file again only if this time has grown. */
+  #modifiedMs = Date.now();
   readonly #subscriptions: vscode.Disposable[];
   readonly #touched = new Set<string>();
   readonly #flush = throttle(refreshMs, () => this.#send());
 
-  constructor({ api, store, reader, lab, columns, addresses, kubernetes }: Sources) {
+  constructor({ api, store, reader, lab, columns, addresses, kubernetes, untilBack }: Sources) {
+    this.#untilBack = untilBack;
     this.#kubernetes = kubernetes;
     this.#columns = columns;
     this.#addresses = addresses;
@@ -53,7 +59,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     this.#reader = reader;
     this.#lab = lab;
     this.#subscriptions = [
-      vscode.workspace.registerTextDocumentContentProvider(scheme, this),
+      vscode.workspace.registerFileSystemProvider(scheme, this, { isCaseSensitive: true, isReadonly: true }),
       vscode.Disposable.from(
         store.onChange((changes) => this.#note(changes)),
         addresses.onChange(() => this.#touch((path) => path.startsWith('/describe/services/'))),
@@ -61,7 +67,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     ];
   }
 
-  readonly onDidChange = this.#changed.event;
+  readonly onDidChangeFile = this.#changed.event;
 
   /** Opens the YAML of an object, now or at an earlier revision. */
   async openYaml(ref: ObjectRef, revision?: number): Promise<void> {
@@ -77,7 +83,30 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
     await this.#open(vscode.Uri.from({ scheme, path: `/values/${refText(ref)}.txt` }), 'plaintext');
   }
 
-  async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
+  stat({ path }: vscode.Uri): vscode.FileStat {
+    const type = /\.(?:yaml|txt)$/.test(path) ? vscode.FileType.File : vscode.FileType.Directory;
+    return { type, ctime: 0, mtime: this.#modifiedMs, size: 0 };
+  }
+
+  async readFile(uri: vscode.Uri): Promise<Uint8Array> {
+    await this.#untilBack();
+    return new TextEncoder().encode(await this.textAt(uri));
+  }
+
+  readDirectory(): [string, vscode.FileType][] {
+    return [];
+  }
+
+  watch(): vscode.Disposable {
+    return vscode.Disposable.from();
+  }
+
+  readonly writeFile = refuse;
+  readonly createDirectory = refuse;
+  readonly delete = refuse;
+  readonly rename = refuse;
+
+  async textAt(uri: vscode.Uri): Promise<string> {
     const revision = /^revision=(\d+)$/.exec(uri.query)?.[1];
     const [, view = '', text = ''] = /^\/(yaml|describe|values)\/(.*?)(?:@\d+)?\.(?:yaml|txt)$/.exec(uri.path) ?? [];
     const ref = parseRef(text);
@@ -134,7 +163,7 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   async #open(uri: vscode.Uri, language: string): Promise<void> {
     const document = await vscode.workspace.openTextDocument(uri);
     if (document.languageId !== language) await vscode.languages.setTextDocumentLanguage(document, language);
-    this.#changed.fire(uri);
+    this.#announce([uri]);
     await vscode.window.showTextDocument(document, { preview: true, viewColumn: await this.#columns.forFiles() });
   }
 
@@ -152,9 +181,23 @@ export class ObjectDocuments implements vscode.TextDocumentContentProvider, vsco
   }
 
   #send(): void {
-    for (const uri of this.#touched) this.#changed.fire(vscode.Uri.parse(uri));
+    this.#announce([...this.#touched].map((uri) => vscode.Uri.parse(uri)));
     this.#touched.clear();
   }
+
+  #announce(uris: readonly vscode.Uri[]): void {
+    this.#modifiedMs += 1;
+    this.#changed.fire(uris.map((uri) => ({ type: vscode.FileChangeType.Changed, uri })));
+  }
+}
+
+function refuse(uri: vscode.Uri): never {
+  throw vscode.FileSystemError.NoPermissions(uri);
+}
+
+/** Whether it is one of these documents, or an object that is open for editing. */
+export function showsObject(uri: vscode.Uri): boolean {
+  return uri.scheme === scheme || uri.scheme === liveScheme;
 }
 
 /** The document with the YAML of an object, now or at an earlier revision. */

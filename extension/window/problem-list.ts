@@ -142,7 +142,7 @@ export class ProblemList implements vscode.Disposable {
     const ref = parseRef(object);
     if (ref === undefined) return undefined;
     const uri = yamlUri(ref);
-    const text = await this.#sources.documents.provideTextDocumentContent(uri);
+    const text = await this.#sources.documents.textAt(uri);
     const { start, end } = await this.#sources.reader.call('locate', { text, path });
     return { uri, range: rangeIn(text, start, end), isInFile: false, isWarned: false };
   }

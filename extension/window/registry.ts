@@ -24,6 +24,8 @@ export const rehearsalPageType = 'kubelab.rehearsal';
 
 /** The panel with the pages of the user's application. */
 export const appPageType = 'kubelab.app';
+/** The scheme of the read-only documents about objects, such as their descriptions. */
+export const objectScheme = 'kubelab';
 export const eventsPageType = 'kubelab.events';
 
 /** The session of the Run and Debug view. */

@@ -44,8 +44,6 @@ export interface ClusterOptions extends ClusterKeys {
   readonly kubernetes?: string;
   /** Gates that all components switch, as with their flag --feature-gates. */
   readonly featureGates?: GateSwitches;
-  /** The generation of the simulator that a saved history needs. Default: the newest. */
-  readonly generation?: number;
   /** Seed of all random numbers. Default 1. */
   readonly seed?: number;
   /** The date at virtual instant 0, in milliseconds since 1970. Default: 1 January 2026. */
@@ -110,6 +108,8 @@ export interface ClusterOptions extends ClusterKeys {
   readonly images?: readonly ImageDefinition[];
   /** What runs in the containers of a machine, if not the programs that the images describe. For tests of sessions. */
   readonly processes?: (sim: Sim) => ContainerProcesses;
+  /** Up to this instant, the history is a repetition of one that another build recorded. Only screens read this. */
+  readonly repeatedUntilUs?: Micros;
   /** A saved cluster to continue. Without it, the cluster starts empty. */
   readonly resume?: SavedState;
 }

@@ -1,5 +1,4 @@
 // Composition root: decides which processes a cluster has and on which machine each runs.
-import { chosenGeneration, isCorrected, setGeneration } from '../api/shared/releases/generations.ts';
 import { installedRelease, setInstalledRelease, setMachineRelease } from '../api/shared/releases/process-release.ts';
 import type { Release } from '../api/shared/releases/release.ts';
 import type { AuditLog } from '../components/apiserver/audit/audit-record.ts';
@@ -78,7 +77,7 @@ function assemble(options: ClusterOptions, variant: number): Cluster {
   const starts = (options.resume?.starts ?? 0) + 1;
   const kernel = kernelOf({ ...options, seed: (options.seed ?? 1) + variant }, starts);
   const release = installedRelease(kernel);
-  const preset = options.local === undefined ? presetOf(options) : loadLocalParts().localPreset(options.local, kernel);
+  const preset = options.local === undefined ? presetOf(options) : loadLocalParts().localPreset(options.local);
   const machines = createMachines(kernel, options.workers ?? defaultWorkers(preset.name), preset);
   const signing = signingOf(options);
   fillDisks(kernel, machines, options, signing);
@@ -171,8 +170,6 @@ function kernelOf(options: ClusterOptions, starts: number): Kernel {
     ...(traceLimit === undefined ? {} : { traceLimit }),
     ...(calendarMs === undefined ? {} : { calendarMs }),
   });
-  setGeneration(kernel, chosenGeneration(options));
-  kernel.trace.hashesAllSpans = !isCorrected(kernel, 'HashOfEffects');
   setTiming(kernel, options.timing);
   setInstalledRelease(kernel, releaseToInstall(options));
   return kernel;

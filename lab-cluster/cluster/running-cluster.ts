@@ -23,6 +23,7 @@ import { heartbeatsOf, machineRows } from './observe/machine-rows.ts';
 import { constructionOf } from './observe/observe-construction.ts';
 import { Switches } from './faults/switches.ts';
 import { InputLog } from './inputs/input-log.ts';
+import { endExcusesAt } from './inputs/reload-excuses.ts';
 import type { Machines } from './wiring/machines.ts';
 import type { ChosenParts } from './wiring/chosen-parts.ts';
 import { listActions } from './observe/observe-actions.ts';
@@ -458,6 +459,7 @@ export class RunningCluster implements Cluster {
   #log(input: Input): void {
     this.#archive?.catchUp();
     this.#inputLog.add({ eventCount: this.eventCount, atUs: this.nowUs, input });
+    endExcusesAt(input, this);
   }
 
   #request(input: Input & { type: 'api' }, answer: (output: Output) => void): void {

@@ -5,6 +5,7 @@ import { configFlags } from '../manifests/project/config/config-flags.ts';
 import { CONFIG_FILE } from '../manifests/project/project-root.ts';
 import { diskFiles } from '../manifests/sources/disk-files.node.ts';
 import { type ClusterCommand, isClusterCommand, parseClusterCommand } from '../features/cluster-commands/arguments.ts';
+import { type ConfirmArguments, parseConfirm } from '../features/cluster-commands/confirm.ts';
 import { parseWhatIf, type WhatIfArguments } from '../features/cluster-commands/what-if.ts';
 import { type CommandLine, readCommandLine, type Values, wholeNumber } from '../features/cluster-commands/command-line.ts';
 import {
@@ -141,6 +142,7 @@ export type Arguments =
   | DrawArguments
   | ClusterCommand
   | WhatIfArguments
+  | ConfirmArguments
   | CourseArguments
   | SessionArguments
   | { readonly command: 'help'; readonly usage: string }
@@ -243,6 +245,7 @@ type Parsed =
   | DrawArguments
   | ClusterCommand
   | WhatIfArguments
+  | ConfirmArguments
   | CourseArguments
   | SessionArguments
   | string;
@@ -299,6 +302,10 @@ function parse(command: Command, rest: readonly string[]): Parsed {
     return typeof parsed === 'string' || parsed.kubeconfig === undefined
       ? parsed
       : { ...parsed, kubeconfig: expandPath(parsed.kubeconfig) };
+  }
+  if (command === 'confirm') {
+    const parsed = parseConfirm(rest);
+    return typeof parsed === 'string' ? parsed : { ...parsed, folder: expandPath(parsed.folder) };
   }
   const line = readCommandLine(rest, VALUE_FLAGS[command], SWITCHES[command]);
   if (typeof line === 'string') return line;

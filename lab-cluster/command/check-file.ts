@@ -129,6 +129,11 @@ export function ruleOf({ rule: own, code, severity, isUnchecked, subject }: Prob
   return { rule, ...(UNCHECKED_RULES.includes(rule) && { isUnchecked: true }), ...(subject !== undefined && { subject }) };
 }
 
+/** Such a warning fails the check, as an error does. */
+export function willFail({ outcome }: Finding): boolean {
+  return outcome === 'fails';
+}
+
 /** A warning about what was not checked keeps its word, because it may be a mistake. */
 export function labelOf({ severity, isUnchecked }: Finding): string {
   return isUnchecked && severity !== 'warning' ? 'not checked' : severity;

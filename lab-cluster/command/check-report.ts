@@ -5,7 +5,7 @@ import { grouped } from '../manifests/application/surroundings.ts';
 import { ERROR_RULES } from '../manifests/validation/error-rules.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { CheckArguments } from './arguments.ts';
-import { type Finding, labelOf, lineOf } from './check-file.ts';
+import { type Finding, labelOf, lineOf, willFail } from './check-file.ts';
 import { showFinding } from './check-screen.ts';
 import { printForCi } from './ci/print-for-ci.ts';
 
@@ -23,7 +23,12 @@ export function printFindings(format: CheckArguments['format'], all: readonly Fi
   const { terminal } = output;
   if (format !== 'text') {
     const meanings: Readonly<Record<string, string>> = ERROR_RULES;
-    const placed = findings.map((each) => ({ ...each, message: each.explanation, meaning: meanings[each.rule] ?? meaningOf(each.rule) }));
+    const placed = findings.map((each) => ({
+      ...each,
+      severity: willFail(each) ? 'error' : each.severity,
+      message: each.explanation,
+      meaning: meanings[each.rule] ?? meaningOf(each.rule),
+    }));
     printForCi(format, [...placed, ...errors.map((message) => ({ severity: 'error', rule: 'invalid-file', message }) as const)], output);
   } else if (terminal !== undefined) for (const finding of findings) showFinding(terminal, finding);
   else for (const finding of findings) output.out(lineOf(finding, labelOf(finding)));

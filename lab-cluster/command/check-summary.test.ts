@@ -41,12 +41,18 @@ test.each<[string, Files, readonly string[]]>([
   [
     'known kinds and needs',
     { 'a.yaml': [issuer('selfSigned'), web('configMapRef')] },
-    ['Found no mistakes in 2 objects. Checked for Kubernetes 1.34.', 'The cluster must already have ConfigMap pages and cert-manager.'],
+    [
+      'Found no mistakes in 2 objects. Checked for Kubernetes 1.37 (not compared with a real server).',
+      'The cluster must already have ConfigMap pages and cert-manager.',
+    ],
   ],
   [
     'a SOPS file',
     { 'a/a.yaml': SOPS, 'b/b.yaml': web('secretRef') },
-    ['Found no mistakes in 2 objects. Checked for Kubernetes 1.34.', 'Not checked: encrypted values in 1 file.'],
+    [
+      'Found no mistakes in 2 objects. Checked for Kubernetes 1.37 (not compared with a real server).',
+      'Not checked: encrypted values in 1 file.',
+    ],
   ],
   [
     'an own image and another tool',
@@ -56,7 +62,7 @@ test.each<[string, Files, readonly string[]]>([
       Dockerfile: 'FROM nginx',
     },
     [
-      'Found no mistakes in 1 object. Skipped 1 file of another tool. Checked for Kubernetes 1.34.',
+      'Found no mistakes in 1 object. Skipped 1 file of another tool. Checked for Kubernetes 1.37 (not compared with a real server).',
       'Images: web:1 is built from Dockerfile (see compose.yaml).',
     ],
   ],
@@ -70,7 +76,7 @@ test('says once for each cause what was not checked, and does not call it a mist
     code: 1,
     out: ['a.yaml:1:13: not checked: kubelab has no schema for Boat and Crane in harbor.example/v1 (3 objects).'],
     err: [
-      'Found no mistakes in 4 objects. Checked for Kubernetes 1.34.',
+      'Found no mistakes in 4 objects. Checked for Kubernetes 1.37 (not compared with a real server).',
       'Not checked:',
       '  3 objects without a schema (Boat and Crane). Add CRDs, or use --schemas',
       '  encrypted values in 1 file',
@@ -91,7 +97,7 @@ test('an unknown version is not checked, and a typo is an error', () => {
   expect([code, out[0], err[0]]).toEqual([
     1,
     expect.stringContaining('selfSignd'),
-    'Found 1 error and 2 warnings in 4 objects. Checked for Kubernetes 1.34.',
+    'Found 1 error and 2 warnings in 4 objects. Checked for Kubernetes 1.37 (not compared with a real server).',
   ]);
   expect(err.join()).not.toContain('exit code');
 });
@@ -128,7 +134,7 @@ test.each([
 
 test('a dual-stack Service is only a warning, because the cluster decides', () => {
   expect(run({ 'a.yaml': service('a', '{port: 80}', 'selector: {a: b}, ipFamilyPolicy: RequireDualStack') }).err).toEqual([
-    'Found 1 warning in 1 object. Checked for Kubernetes 1.34.',
+    'Found 1 warning in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
   ]);
 });
 
@@ -186,7 +192,7 @@ test('the pre-commit hook skips other YAML, and still finds errors', () => {
   expect(run(files, `${hook} ./ci.yaml`)).toEqual({
     code: 0,
     out: [],
-    err: ['Found no mistakes. Skipped 1 file of another tool. Checked for Kubernetes 1.34.'],
+    err: ['Found no mistakes. Skipped 1 file of another tool. Checked for Kubernetes 1.37 (not compared with a real server).'],
   });
   expect([`${hook} ./ci.yaml ./boat.yaml`, `${hook} ./bad.yaml`, './ci.yaml'].map((words) => run(files, words).code)).toEqual([0, 1, 1]);
 });

@@ -5,7 +5,7 @@ import { needNames } from '../manifests/project/needs/need-names.ts';
 import type { Need } from '../manifests/project/needs/need-types.ts';
 import { gatesNote, guessedValuesNote, otherFilesNote } from '../manifests/project/project-notes.ts';
 import type { LeftOut, Project } from '../manifests/project/project-types.ts';
-import { type Finding, labelOf } from './check-file.ts';
+import { type Finding, labelOf, willFail } from './check-file.ts';
 import { releaseTitle } from '../index.ts';
 
 const MAX_NEEDS = 12;
@@ -41,7 +41,14 @@ export function summaryLines(project: Project, findings: readonly Finding[], obj
       images.length > MAX_IMAGES ? [...images.slice(0, MAX_IMAGES - 1), `and ${images.length - MAX_IMAGES + 1} more`] : images,
     ),
     ...(errors.length > 0 && errors.every(({ isUnchecked }) => isUnchecked) ? [FAILS] : []),
+    ...(errors.length === 0 ? failureNote(findings.filter(willFail)) : []),
   ];
+}
+
+function failureNote(failing: readonly Finding[]): readonly string[] {
+  if (failing.length === 0) return [];
+  const names = [...new Set(failing.map(({ rule }) => rule))];
+  return [`The exit code is 1 because of what will fail. If that is on purpose, add --ignore ${names.join(',')}.`];
 }
 
 function section(title: string, items: readonly string[]): readonly string[] {

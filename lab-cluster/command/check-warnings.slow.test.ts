@@ -31,12 +31,20 @@ async function check(...words: readonly string[]): Promise<{ code: number; out: 
   return { code, out: lines.out.join('\n'), err: lines.err.join('\n') };
 }
 
-test('a warning ends with its name, and counts only with --strict', async () => {
-  const { code, out } = await check(at('flag.yaml'));
+test('a warning ends with its name, and fails the check if the manifest will fail', async () => {
+  const { code, out, err } = await check(at('flag.yaml'));
   expect(out.slice(folder.length + 1)).toMatch(
     /^flag\.yaml:5:51: warning: Will fail: .*\. \[flag-as-command\]\n {2}quick fix: Move the options to args$/,
   );
-  expect([code, (await check('--strict', at('flag.yaml'))).code, (await check('--strict', at('two'))).code]).toEqual([0, 1, 0]);
+  expect(code).toBe(1);
+  expect(err).toContain('If that is on purpose, add --ignore flag-as-command.');
+});
+
+test('an object that the cluster may have only may fail, and counts with --strict', async () => {
+  const both = [at('one'), at('two')];
+  expect(await check(...both)).toMatchObject({ code: 0, out: expect.stringContaining('May fail: Pod db cannot start') as string });
+  expect((await check('--strict', ...both)).code).toBe(1);
+  expect((await check('--strict', at('two'))).code).toBe(0);
 });
 
 test('JSON has the name and the outcome', async () => {
@@ -49,7 +57,7 @@ test('--ignore switches warnings off, and names a similar name for an unknown on
   expect(await check(at('flag.yaml'), '--strict', '--ignore', 'flag-as-comand,flag-as-command')).toEqual({
     code: 0,
     out: '',
-    err: 'warning: --ignore: No warning has the name "flag-as-comand". Did you mean "flag-as-command"?\nFound no mistakes in 1 object. Checked for Kubernetes 1.34.',
+    err: 'warning: --ignore: No warning has the name "flag-as-comand". Did you mean "flag-as-command"?\nFound no mistakes in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
   });
 });
 
@@ -72,7 +80,7 @@ test('--kubeconfig adds the objects of a served cluster', async () => {
     expect((await lab.request('POST', '/api/v1/namespaces/default/configmaps', { body: settings })).code).toBe(201);
     expect(await check(at('one'))).toEqual({ code: 0, out: '', err: expect.stringContaining('must already have ConfigMap setings') });
     expect(await check(at('one'), '--kubeconfig', lab.kubeconfig)).toEqual({
-      code: 0,
+      code: 1,
       out: expect.stringContaining('settings exists'),
       err: expect.stringContaining('Found 1 warning'),
     });

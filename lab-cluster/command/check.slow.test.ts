@@ -41,12 +41,12 @@ test('prints position, severity, message and quick fix of each finding, and fail
   expect(run(file)).toEqual({
     code: 1,
     out: `${file}:5:1: error: A ConfigMap has no \`dta\`. Write \`data\`.\n  quick fix: Change to \`data\``,
-    err: 'Found 1 error in 1 object. Checked for Kubernetes 1.34.',
+    err: 'Found 1 error in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
   });
   expect(run(path.join(folder, 'good.yaml'))).toEqual({
     code: 0,
     out: '',
-    err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.34.',
+    err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
   });
 });
 

@@ -5,20 +5,24 @@ import { SchemaFolders } from '../manifests/validation/schema-folders.ts';
 import type { ClusterObjects } from '../manifests/validation/warnings/cluster-objects.ts';
 import { unknownNameHint } from '../manifests/validation/warnings/switches.ts';
 import { loadProject } from '../manifests/project/load-project.ts';
+import { releaseOf } from '../manifests/project/release.ts';
+import { withoutSecrets } from '../index.ts';
 import { diskFiles } from '../manifests/sources/disk-files.node.ts';
 import { projectFiles } from '../manifests/sources/project-files.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import type { CheckArguments } from './arguments.ts';
+import { willFail } from './check-file.ts';
 import { checkProject, findingIn } from './check-project.ts';
 import { printFindings } from './check-report.ts';
 import { summaryLines } from './check-summary.ts';
 import { catalogueOf, type NamedProject, readNamedProject } from './named-project.ts';
 import { keyOf } from './project-request.ts';
+import { withoutUnreadValues } from '../base/text/quoted-input.ts';
 
 const NOT_WARNED = 'warning: the files have more than 64 MB together, so they get no warnings about applications. Check them in parts';
 const NO_RELEASE = '--namespace is for the release of a Helm chart, and the arguments have no chart';
 
-/** Returns the exit code: 1 if there are errors, or input that should have been checked and was not. With `--strict`, warnings count. */
+/** Returns the exit code: 1 for an error, for what will fail, or for input that should have been checked and was not. With `--strict`, all warnings count. */
 export function check(args: CheckArguments, output: Output, cluster?: ClusterObjects): 0 | 1 {
   const { format, unchecked, isStrict, isComplete, skipsOtherFiles, ignored } = args;
   for (const hint of ignored.flatMap((name) => unknownNameHint(name) ?? [])) output.err(`warning: --ignore: ${hint}`);
@@ -39,12 +43,16 @@ export function check(args: CheckArguments, output: Output, cluster?: ClusterObj
   const isEmpty = (key: string): boolean => !objects.has(key) && (objects.size === 0 || project.files.names(key) !== undefined);
   if (errors.length === 0 && !has('error') && !skipsOtherFiles)
     for (const named of new Set(args.files)) if (isEmpty(keyOf(named))) errors.push(`"${named}" has no Kubernetes object to check`);
-  printFindings(format, findings, errors, output);
+  const written = findings.length === 0 || isTooLarge ? [] : releaseOf(project).objects;
+  const shown = findings.map((finding) => ({ ...finding, message: withoutUnreadValues(finding.message) }));
+  printFindings(format, withoutSecrets(shown, written), errors, output);
   const total = [...objects.values()].reduce((sum, count) => sum + count, 0);
   const needs = isTooLarge ? [] : project.needs(model()).filter((need) => !isInCluster(need));
   if (total > 0 || errors.length === 0) for (const line of summaryLines(project, findings, total, needs)) output.err(line);
   for (const error of errors) output.err(`error: ${error}`);
-  return errors.length > 0 || has('error') || (isStrict && has('warning')) || (isTooLarge && (isStrict || isComplete)) ? 1 : 0;
+  if (errors.length > 0 || has('error') || findings.some(willFail)) return 1;
+  if (isTooLarge && (isStrict || isComplete)) return 1;
+  return isStrict && has('warning') ? 1 : 0;
 }
 
 function hasChart({ applications }: NamedProject): boolean {

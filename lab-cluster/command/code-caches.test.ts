@@ -17,11 +17,7 @@ test.each([
   ['try --help', 'program', 'never'],
   ['check', 'program', 'never'],
 ])('"%s" uses the cache "%s", and saves it after: %s', (line, name, savesAfter) => {
-  expect(cachePlan(line.split(' '), '11.3.244')).toMatchObject({ name, savesAfter });
-});
-
-test('only the V8 of Node 20 gets the flag that later versions would complain about', () => {
-  expect(['11.3.244', '12.4.254'].map((version) => cachePlan(['try'], version).v8Flags.length)).toEqual([1, 0]);
+  expect(cachePlan(line.split(' '))).toMatchObject({ name, savesAfter });
 });
 
 describe('the folder of the user', needs({ 'file modes': process.platform !== 'win32' }), () => {

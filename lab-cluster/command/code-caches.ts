@@ -17,15 +17,12 @@ export interface CachePlan {
 /** `try` and `test` publish here when they have a report. Their exit code 1 can also mean that no cluster has started. */
 export const reports = channel('kubelab:report');
 
-export function cachePlan([command = '', ...words]: readonly string[], v8Version: string): CachePlan {
+export function cachePlan([command = '', ...words]: readonly string[]): CachePlan {
   const has = (flag: string): boolean => words.some((word) => word.startsWith(flag));
-  // Most checks and tries end before optimised code pays for its compilation, so V8 waits longer. Later versions lack this flag.
-  const optimisesLate = v8Version.startsWith('11.3.') ? ['--interrupt-budget=3000000'] : [];
   if (words.includes('--help') || words.includes('-h')) return { name: 'program', savesAfter: 'never', v8Flags: [] };
-  if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'success', v8Flags: optimisesLate };
-  if (command === 'try') return { name: has('--from') ? 'change' : 'try', savesAfter: 'report', v8Flags: optimisesLate };
-  if (command === 'grade' && has('--submission'))
-    return { name: 'grade', savesAfter: 'success', v8Flags: [...optimisesLate, '--no-turbo-inlining'] };
+  if (command === 'check' && words.length > 0) return { name: 'check', savesAfter: 'success', v8Flags: [] };
+  if (command === 'try') return { name: has('--from') ? 'change' : 'try', savesAfter: 'report', v8Flags: [] };
+  if (command === 'grade' && has('--submission')) return { name: 'grade', savesAfter: 'success', v8Flags: ['--no-turbo-inlining'] };
   // Each thread optimises the same code again. Inlining doubles that work, and gains less than it costs.
   if (command === 'test') return { name: 'test', savesAfter: 'report', v8Flags: ['--no-turbo-inlining'] };
   const startsCluster = ['run', 'serve', 'shell'].includes(command) || (command === 'envtest' && has('--secure-port'));

@@ -1,16 +1,16 @@
 // Opens what release 0.1.0 has saved: a data directory, the editor's folders and a session file. Its build wrote the samples, with one
 // change: the certificates of its HTTPS server are valid for 100 years, because OpenSSL reads the real clock. For all other dates, the tests
 // set the clock back. Later samples run Kubernetes 1.37, so their state files have format 3. They hold no credentials of the server.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { ObjectList } from '../index.ts';
 import { ACCEPTED, ClusterUser, type Credentials, REJECTED } from '../testing/clients/credentials.ts';
 import { ServedCommand } from '../testing/fixtures/served-command.ts';
 import { ServedLab } from '../testing/fixtures/served-lab.ts';
-import { samplePath } from '../testing/sessions/earlier-release.node.ts';
+import { releasesWith, samplePath, sampleText } from '../testing/sessions/earlier-release.node.ts';
+import { TypedLab } from '../testing/sessions/typed-lab.ts';
 import { GUESSABLE_AUTHORITY } from '../base/x509/front-proxy.ts';
 import { openSavedFolder } from '../host/node/disk/saved-folder.ts';
 
@@ -19,6 +19,8 @@ interface Sample extends Credentials {
   readonly files: Readonly<Record<string, string>>;
   /** The UIDs in each collection. */
   readonly uids: Readonly<Record<string, readonly string[]>>;
+  /** What the release printed for some commands. */
+  readonly printed: Readonly<Record<string, string>>;
   /** The files of a lesson. */
   readonly folder: Readonly<Record<string, string>>;
 }
@@ -32,7 +34,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** Also sets the clock to a minute after the sample was made. */
 function unpack(name: string, release = '0.1.0'): Sample & { readonly dir: string } {
-  const sample = JSON.parse(gunzipSync(readFileSync(samplePath(`${name}.json.gz`, release))).toString()) as Sample;
+  const sample = JSON.parse(sampleText(`${name}.json.gz`, release)) as Sample;
   const dir = mkdtempSync(path.join(root, name));
   for (const [file, text] of Object.entries(sample.files)) {
     mkdirSync(path.dirname(path.join(dir, file)), { recursive: true });
@@ -112,7 +114,7 @@ test("the editor's cluster keeps its objects, credentials and bookmark, and work
   await expectRollout(user);
 
   const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'with credentials')?.id ?? 0 });
-  expect(note).toBeUndefined();
+  expect(note).toMatch(/You get its stored state\. .* Also missing: any files in emptyDir volumes[^;]*$/);
   await expectWhole(user, sample);
   expect([lab.cluster?.keyRisk, await user.usersOf(sample)]).toEqual(['guessable', ACCEPTED]);
 });
@@ -126,7 +128,7 @@ test('a data directory of the preset kubeadm keeps its objects, and works', asyn
   await expectRollout(user);
 });
 
-test.each(['0.9.0', '0.27.0', '0.36.0'])(
+test.each(releasesWith('data-directory.json.gz').filter((release) => release !== '0.1.0'))(
   'a data directory of %s keeps its objects and its version of Kubernetes, and works',
   async (release) => {
     const sample = unpack('data-directory', release);
@@ -137,7 +139,17 @@ test.each(['0.9.0', '0.27.0', '0.36.0'])(
   },
 );
 
-test("the editor's cluster of 0.9.0 keeps its fault, and its bookmark replays exactly", async () => {
+test('a data directory of 0.39.0 keeps the rows of its database and the files on its volume', async () => {
+  const { dir, printed } = unpack('data-directory', '0.39.0');
+  const lab = new TypedLab({ openSaved: (request, report) => Promise.resolve(openSavedFolder(request, report)) });
+  await lab.call('keep', { dir, holder: 'window' });
+  onTestFinished(async () => void (await lab.call('unkeep', null)));
+  await lab.call('start', { paused: true });
+  lab.wait(30);
+  expect(Object.keys(printed).map((command) => lab.type(command))).toEqual(Object.values(printed));
+});
+
+test("the editor's cluster of 0.9.0 keeps its fault, and its bookmark has none", async () => {
   const { dir, uids } = unpack('editor', '0.9.0');
   const lab = editor();
   const stateOf = async () => {
@@ -148,8 +160,8 @@ test("the editor's cluster of 0.9.0 keeps its fault, and its bookmark replays ex
   const { past } = await lab.call('start', { timeOfDay: true });
   await lab.call('resume', null);
   expect(await stateOf()).toEqual([uids[PODS], ['stop-dns']]);
-  const { note } = await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'before the fault')?.id ?? 0 });
-  expect([note, ...(await stateOf())]).toEqual([undefined, uids[PODS], []]);
+  await lab.call('goToBookmark', { id: past?.bookmarks.find(({ name }) => name === 'before the fault')?.id ?? 0 });
+  expect(await stateOf()).toEqual([uids[PODS], []]);
 });
 
 test("a session of the preset kubeadm from over a year ago is served with new certificates, at today's date", async () => {
@@ -177,6 +189,6 @@ test('a session file of the same cluster opens with its objects and credentials,
   const { command, user } = await served(['--session', samplePath('session.kubelab')]);
   await expectWhole(user, sample);
   expect(await user.usersOf(sample)).toEqual(ACCEPTED);
-  const opened = 'matches its recorded hash 6828ef312c2f2a12';
+  const opened = 'kubelab 0.1.0 wrote it';
   expect(command.err).toEqual([expect.stringContaining(opened), expect.stringContaining('keys of this cluster are in a session file')]);
 });

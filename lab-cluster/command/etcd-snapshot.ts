@@ -68,7 +68,13 @@ async function writeDirectory(dir: string, etcd: SavedState['etcd']): Promise<vo
   const draft = path.join(dir, `${STATE_FILE}.restored`);
   try {
     // The number of starts selects the random names. These must differ from all that the snapshot has.
-    const state = { timeUs: 0, starts: etcd.revision % 2 ** 30, etcd, files: { ...filesOf(etcd), ...saveRelease(releaseIn(etcd)) } };
+    const state = {
+      timeUs: 0,
+      starts: etcd.revision % 2 ** 30,
+      etcd,
+      volumes: {},
+      files: { ...filesOf(etcd), ...saveRelease(releaseIn(etcd)) },
+    };
     const log = await StateLog.create(draft, headOf(etcd), withKeys(state, { keySecret: createSecret() }));
     log.moveTo(path.join(dir, STATE_FILE));
     log.close();

@@ -7,8 +7,7 @@ import { manualLines } from '../features/manual/help-lines.ts';
 import { USAGE } from './usage.ts';
 
 const markdown = '![a key](keys.png)\n\nSee [ports](use/keys#ports).\n\n## Ports\n\nThey open.\n\n### Users\n\nAll.\n\n## Files\n\nNone.';
-const moved = { 'use/ports': 'use/keys#ports', 'use/ports#saved': 'use/keys#files' };
-const manual: Manual = { introduction: '', parts: [], pictures: {}, moved, pages: [{ id: 'use/keys', title: 'Keys', markdown }] };
+const manual: Manual = { introduction: '', parts: [], pictures: {}, pages: [{ id: 'use/keys', title: 'Keys', markdown }] };
 const printed = (query: string): string =>
   manualLines(manual, query)
     .map(({ text }) => text)
@@ -22,13 +21,6 @@ test('prints the contents, a page, a section with those below it, or the results
   expect(printed('which ports open?')).toBe('Manual: Keys > Ports\n  They open.\n  kubelab help use/keys#ports');
   expect(printed('zzzz')).toContain('Nothing fits.');
 });
-
-test.each([
-  ['use/ports', 'use/keys#ports'],
-  ['use/ports#saved', 'use/keys#files'],
-  ['use/ports#gone', 'use/keys#ports'],
-  ['constructor', 'zzzz'],
-])('the old address %s prints %s', (old, place) => expect(printed(old)).toBe(printed(place)));
 
 test.each([
   ['help', 'help'],

@@ -21,7 +21,8 @@ interface Entry {
 }
 
 const THIS_COMPUTER: ReadonlySet<string> = new Set(['127.0.0.1', 'localhost', '[::1]']);
-const TIMEOUT_MS = 10_000;
+/** A POST asks for work that grows with the cluster, such as packing its volumes into a session file. */
+const TIMEOUTS_MS = { GET: 10_000, POST: 600_000 };
 
 /** Throws an error with a clear message if the merged files have no usable cluster. */
 export function openKubeconfig(paths: readonly string[], wanted?: string): ClusterClient {
@@ -82,14 +83,16 @@ function fileIn({ fields, folder }: Entry, name: string): Buffer | undefined {
 }
 
 function send(url: string, body: object | undefined, options: RequestOptions): ReturnType<ClusterClient['send']> {
+  const method = body === undefined ? 'GET' : 'POST';
+  const timeout = TIMEOUTS_MS[method];
   return new Promise((resolve, reject) => {
-    const request = httpsRequest(url, { ...options, method: body === undefined ? 'GET' : 'POST', timeout: TIMEOUT_MS }, (response) => {
+    const request = httpsRequest(url, { ...options, method, timeout }, (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part));
       response.on('end', () => resolve({ code: response.statusCode ?? 0, text: Buffer.concat(parts).toString() }));
       response.on('error', reject);
     });
-    request.on('timeout', () => request.destroy(new Error(`no answer within ${TIMEOUT_MS / 1000} s`)));
+    request.on('timeout', () => request.destroy(new Error(`no answer within ${timeout / 1000} s`)));
     request.on('error', reject);
     request.end(body && JSON.stringify(body));
   });

@@ -137,26 +137,6 @@ describe('adding a cluster to a kubeconfig', () => {
     }
   });
 
-  test('replaces a file that an earlier version wrote', () => {
-    const old = `apiVersion: v1
-kind: Config
-clusters:
-- name: kubelab
-  cluster:
-    server: https://127.0.0.1:1
-contexts:
-- name: kubernetes-admin@kubelab
-  context: {cluster: kubelab, user: kubernetes-admin}
-current-context: kubernetes-admin@kubelab
-users:
-- name: kubernetes-admin
-  user: {}
-`;
-    const { text, name, afterwards } = addCluster(old, LAB, running);
-    expect([name, read(text).users.map((user) => user.name)]).toEqual(['kubelab', ['kubelab-admin']]);
-    expect(read(afterwards)).toMatchObject({ clusters: [], users: [], contexts: [], 'current-context': '' });
-  });
-
   test.each([
     ['clusters: [', /^is damaged: .* at line 1/],
     ['clusters: {a: b}', /^is damaged: clusters is not a list of entries$/],

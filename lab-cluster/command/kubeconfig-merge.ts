@@ -42,10 +42,9 @@ const SCALARS = { schema: 'failsafe', customTags: (tags: Tags): Tags => [...tags
 export function addCluster(text: string, lab: ClusterAccess, isRunning: (owner: Owner, authority: string) => boolean): Added {
   const file = parse(text);
   const { doc } = file;
-  let hadStaleEntries = removeFileOfOldVersion(doc);
   const name = freeName(doc, lab, isRunning);
   const { cluster, context, user } = entryNames(name);
-  hadStaleEntries = remove(doc, name) || hadStaleEntries;
+  const hadStaleEntries = remove(doc, name);
   const rest = hadStaleEntries ? file.print() : text;
   if (!doc.has('apiVersion')) doc.set('apiVersion', 'v1');
   if (!doc.has('kind')) doc.set('kind', 'Config');
@@ -202,15 +201,4 @@ function authorityOf(entry: YAMLMap | undefined): string | undefined {
 function textOf(doc: Document, path: readonly string[]): string | undefined {
   const value = doc.getIn(path);
   return typeof value === 'string' ? value : undefined;
-}
-
-/** Earlier versions wrote files with exactly these names and did not remove them. */
-function removeFileOfOldVersion(doc: Document): boolean {
-  const old: Readonly<Record<List, string>> = { clusters: 'kubelab', contexts: 'kubernetes-admin@kubelab', users: 'kubernetes-admin' };
-  const isOld = LISTS.every((list) => {
-    const [entry, ...others] = entries(doc, list);
-    return others.length === 0 && entry?.get('name') === old[list] && (list !== 'clusters' || ownerOf(entry) === undefined);
-  });
-  if (isOld) for (const list of LISTS) doc.set(list, new YAMLSeq());
-  return isOld;
 }

@@ -7,7 +7,7 @@ import { loadProgram } from './load-program.ts';
 import { superviseServer } from './server-thread/supervise.ts';
 
 const words = process.argv.slice(2);
-const { name, savesAfter, v8Flags } = cachePlan(words, process.versions.v8);
+const { name, savesAfter, v8Flags } = cachePlan(words);
 for (const flag of v8Flags) (createRequire(__filename)('node:v8') as typeof V8).setFlagsFromString(flag);
 if (words[0] === 'serve') {
   superviseServer(path.join(__dirname, 'thread.cjs'), words, (leftovers) => loadProgram(__dirname).removeLeftovers(leftovers));

@@ -3,6 +3,7 @@
 import type { Arguments } from './arguments.ts';
 import { check } from './check.ts';
 import { checkBesideCluster } from './check-cluster.ts';
+import { confirm } from './confirm.ts';
 import { draw } from './draw.ts';
 import { envtest } from './envtest/envtest.ts';
 import { runSnapshotCommand } from './etcd-snapshot.ts';
@@ -46,6 +47,8 @@ async function runOtherCommand(args: OtherArguments, output: Output, signals?: S
       return draw(args, output);
     case 'try':
       return runTry(args, output);
+    case 'confirm':
+      return confirm(args, output);
     case 'test':
       return runRehearsal(args, output);
     case 'why':

@@ -10,7 +10,7 @@ import { askGit } from '../manifests/sources/git/working-tree.node.ts';
 import { cached } from '../manifests/project/files/listing.ts';
 import type { SourceArguments } from '../features/cluster-commands/chart-arguments.ts';
 import { errorCode } from '../host/node/disk/error-code.ts';
-import { choiceIn } from '../index.ts';
+import { choiceIn, USUAL_CHOICE } from '../index.ts';
 
 export interface NamedRequest {
   readonly request: ProjectRequest;
@@ -62,6 +62,7 @@ export function requestOf(
     namespace,
     tool,
     ...choiceIn(flags),
+    usual: USUAL_CHOICE,
     workingFolder: keyOf('.'),
     askGit: cached(askGit),
     commandLine: { nameOf: shown, whyUnreadable },

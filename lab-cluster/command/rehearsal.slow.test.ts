@@ -78,11 +78,11 @@ spec: { selector: { app: shop }, ports: [{ port: 80 }] }
   expect(text).toMatch(/\[no-prestop\]\n {2}because .*\n {2}→ .* Proven by a second run/);
 });
 
-test('does not pass an application that needs an image from its nodes', async () => {
-  const file = fileWith(twin.replace(/^( +)image: .*/m, '$&\n$1imagePullPolicy: Never'));
+test('does not pass an application that needs a Secret which nobody has confirmed', async () => {
+  const file = fileWith(twin.replace(/^( +)image: .*/m, '$&\n$1envFrom: [{ secretRef: { name: login } }]'));
   const { code, text } = await kubelabTest(file, '--only', 'rollout', '--junit', `${file}.xml`);
   expect(code).toBe(2);
-  expect(text).toMatch(/a&b\.yaml:15: Deployment api is not judged \(start\) \[local-image\][^]*\nAssumed:/);
+  expect(text).toMatch(/a&b\.yaml:15: Deployment api may fail \(rollout\) \[missing-secret\][^]*kubelab confirm Secret\/default\/login/);
   expect(readFileSync(`${file}.xml`, 'utf8')).toMatch(/errors="1"[^]*a&#38;b\.yaml" name="rollout" .*>\s+<error /);
 });
 

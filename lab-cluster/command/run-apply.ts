@@ -132,7 +132,9 @@ export class Applier {
   #placeLines(source: NamedSource, { ok, outcomes }: Result): readonly string[] {
     const isShown = ({ severity, outcome, code }: SourceProblem): boolean =>
       severity === 'error' ? !ok : outcome === 'fails' || (severity === 'warning' && CHART_WARNINGS.includes(code));
-    const found = problemsOf([source], { purpose: 'command', images: this.#images }).filter(({ problem }) => isShown(problem));
+    // The cluster is new, so it has nothing that could repair a mistake.
+    const cluster = { objects: [], namespace: 'default' };
+    const found = problemsOf([source], { purpose: 'command', images: this.#images, cluster }).filter(({ problem }) => isShown(problem));
     const { kinds } = this.#cluster.parts.store.catalog;
     const refused = outcomes.flatMap(({ ref, status }) => {
       const kind =

@@ -1,6 +1,15 @@
 // `kubelab run`: creates a cluster, applies manifests, runs until the condition is met or the cluster is idle, and prints the
 // steps.
-import { bootToIdle, type Cluster, createCluster, ImageCatalogue, outsidePorts, probeWaits, releaseTitle, spanLines } from '../index.ts';
+import {
+  bootToIdle,
+  type Cluster,
+  createCluster,
+  ImageCatalogue,
+  outsidePorts,
+  releaseTitle,
+  spanLines,
+  untilProbesHaveRun,
+} from '../index.ts';
 import type { Output, Tone } from '../host/node/terminal-output.ts';
 import type { RunArguments } from './arguments.ts';
 import { syntaxLines } from './check-file.ts';
@@ -61,7 +70,7 @@ export async function run(args: RunArguments, output: Output): Promise<0 | 1> {
   const reached = progress.during('running', (stepped) => runToEnd(cluster, until, stepped));
   if (reached && until === undefined)
     progress.during('watching the probes', (stepped) => {
-      for (const seconds of probeWaits(cluster, objects)) {
+      for (const seconds of untilProbesHaveRun(cluster, objects)) {
         cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
         stepped();
       }

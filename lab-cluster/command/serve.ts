@@ -9,7 +9,9 @@ import { createSecret, nodePlatform } from '../host/node/platform.ts';
 import type { LabMethod, LabMethods, LabState, ServicePort } from '../host/protocol.ts';
 import {
   checkedWarnings,
-  choiceIn,
+  choiceOrUsual,
+  gateWarnings,
+  newClusterWarnings,
   chosenRelease,
   type Cluster,
   COMPACTION_INTERVAL_MS,
@@ -29,6 +31,8 @@ import { readImageFolder } from './image-folder.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { listenLocally } from '../host/node/ports/local-port.ts';
 import { callLoopback } from '../host/node/ports/loopback-call.ts';
+import type { BrowserCredentials } from '../host/real-browsers/browser-credentials.ts';
+import { splitCredentials, withCredentials } from './saved-credentials.ts';
 import { savedDate } from './saved-date.ts';
 import { warningsAbout } from '../host/node/disk/saved-warnings.ts';
 import { serveHeldDirectory } from '../host/node/https/serve-directory.ts';
@@ -105,6 +109,11 @@ interface Ending {
   readonly noteLeftover: (leftover: Leftover) => void;
 }
 
+/** A saved cluster keeps its own version, and goes on from its own date. */
+function versionAndDate(args: ServeArguments, saved: ReturnType<typeof readStateFile>) {
+  return { ...(saved === undefined && choiceOrUsual(args)), ...savedDate(saved?.state) };
+}
+
 async function serveIn(dir: string, args: ServeArguments, output: Output, { end, ended, noteLeftover }: Ending): Promise<0 | Error> {
   const images = args.images === undefined ? [] : readImageFolder(args.images);
   const useStartFiles = await readStartFiles(args, output);
@@ -119,11 +128,12 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
     const audit = args.auditLog === undefined ? undefined : await AuditFile.open(args.auditLog, complain);
     const state =
       args.data === undefined ? undefined : new StateFile(stateFile, { ...settings, isHeld: () => isHeld(dir), report: complain });
-    const faults = new ServedFaults(saved?.state, complain);
+    const { state: continued, credentials } = splitCredentials(saved?.state);
+    const faults = new ServedFaults(continued, complain);
     let clusters = 0;
     const newLines = createServiceLines();
     let etcdPorts: EtcdPorts | undefined;
-    const lab = new LabInProcess({
+    const lab: LabInProcess = new LabInProcess({
       // Programs read the line of JSON from the standard output, so these lines go to the other one.
       onServices: (ports) => newLines(ports).forEach((line) => output.err(line)),
       onRefusedCall: (port) => complain(refusedCallWarning(port)),
@@ -143,21 +153,21 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
         // The cluster of a session replaces the first one, which is not saved.
         const isFirst = ++clusters === 1;
         const nodes = options.workers ?? defaultWorkers(options.preset);
-        if (args.session === undefined) state?.follow(faults.sourceOf(cluster));
-        else if (!isFirst) state?.follow(faults.sourceOf(cluster), { ...options, seed: options.seed ?? 1, nodes });
+        const source = withCredentials(faults.sourceOf(cluster), lab.credentials);
+        if (args.session === undefined) state?.follow(source);
+        else if (!isFirst) state?.follow(source, { ...options, seed: options.seed ?? 1, nodes });
         if (isFirst && saved?.end !== undefined) state?.continueAt(saved.end);
       },
-      onState: ({ failure }) => {
-        if (failure !== '') ended(clusterStopped(failure));
-      },
+      onState: ({ failure }) => void (failure !== '' && ended(clusterStopped(failure))),
     });
+    if (credentials !== undefined) lab.credentials.restore(credentials);
     try {
       // Listen before the cluster starts, so that a taken port is reported at once.
       const { server, kubeconfig } = await lab.call('serve', { port: args.port, dir });
       const etcd = await etcdPorts?.listen(args.etcdPort ?? 0);
       // Before the start, because a cluster that is starting cannot be stopped.
       if (state !== undefined) await flushCertificates(dir);
-      const { failure } = await lab.call('start', { ...startOptions(args, settings), ...savedDate(saved?.state), images });
+      const { failure } = await lab.call('start', { ...startOptions(args, settings), ...versionAndDate(args, saved), images });
       if (failure !== '') return clusterStopped(failure);
       await useStartFiles(lab);
       if (args.hasNewKeys) await lab.call('replaceKeys', null);
@@ -172,12 +182,16 @@ async function serveIn(dir: string, args: ServeArguments, output: Output, { end,
       etcdPorts?.close();
       await lab.stop().catch((error: Error) => complain(error.message));
       await state?.close();
-      const lost = (await audit?.close()) ?? 0;
-      if (lost > 0) complain(`${lost} audit events were lost because the disk was too slow`);
+      await closeAudit(audit, complain);
     }
   } finally {
     release();
   }
+}
+
+async function closeAudit(audit: AuditFile | undefined, complain: (problem: string) => void): Promise<void> {
+  const lost = (await audit?.close()) ?? 0;
+  if (lost > 0) complain(`${lost} audit events were lost because the disk was too slow`);
 }
 
 function startWarnings(dir: string, saved: SavedCluster | undefined, args: ServeArguments): readonly string[] {
@@ -193,8 +207,9 @@ function startWarnings(dir: string, saved: SavedCluster | undefined, args: Serve
 
 /** Throws if a gate is wrong, or if the flags ask a saved cluster for another release. */
 function releaseWarnings(dir: string, saved: SavedCluster | undefined, args: ServeArguments): readonly string[] {
-  if (saved === undefined) return checkedWarnings(args);
-  const { version, minor, switches } = releaseToInstall({ resume: saved.state });
+  if (saved === undefined) return newClusterWarnings(args);
+  const release = releaseToInstall({ resume: saved.state });
+  const { version, minor, switches } = release;
   const refuse = (what: string, flag: string): never => {
     throw new Error(`${dir} has a saved cluster that was created with ${what}: leave out ${flag}, or use another directory`);
   };
@@ -206,7 +221,7 @@ function releaseWarnings(dir: string, saved: SavedCluster | undefined, args: Ser
   if (args.kubernetes !== undefined && chosenRelease(args).minor !== minor) refuse(`Kubernetes ${minor}`, '--kubernetes');
   if (textOf(args.featureGates ?? switches) !== textOf(switches))
     refuse(textOf(switches) || 'the default feature gates', '--feature-gates');
-  return checkedWarnings({ kubernetes: version, featureGates: switches });
+  return args.kubernetes === undefined ? gateWarnings(release) : checkedWarnings({ kubernetes: version, featureGates: switches });
 }
 
 async function firstSave(state: StateFile, file: string): Promise<void> {
@@ -222,7 +237,6 @@ function startOptions(args: ServeArguments, { nodes, ...choices }: ReturnType<ty
     ...(args.etcdMembers === undefined ? {} : { etcdMembers: args.etcdMembers }),
     ...(args.etcdQuotaBytes === undefined ? {} : { etcdQuotaBytes: args.etcdQuotaBytes }),
     ...choices,
-    ...choiceIn(args),
     speed: args.speed,
     timeOfDay: true,
   };
@@ -256,6 +270,7 @@ interface Listeners {
 
 /** Runs the cluster in this process. */
 class LabInProcess {
+  readonly credentials: BrowserCredentials;
   readonly #calls: LabCalls;
   #cluster: Cluster | undefined;
 
@@ -274,6 +289,7 @@ class LabInProcess {
       nodePlatform,
       { listen: listenLocally, callLoopback, createSecret, ...extras, onCluster },
     );
+    this.credentials = host.lab.gateway.credentials;
     this.#calls = new LabCalls((call) => void host.receive(call));
   }
 

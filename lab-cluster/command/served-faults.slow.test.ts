@@ -28,11 +28,11 @@ test('a cut link stays until it is repaired', async () => {
   const [file, data] = [path.join(root, 'a.kubelab'), ['--data', path.join(root, 'data')]];
   const author = await TypedLab.start({ calendarMs: Date.now() });
   author.type('kubelab fault apply cut-link node-1 --to control-plane');
-  const { text, hash } = await author.call('saveSessionFile', null);
-  await writeSessionFile(file, JSON.stringify({ ...JSON.parse(text.replace(hash, '0'.repeat(16))), release: '0.8.0' }));
+  const { text } = await author.call('saveSessionFile', null);
+  await writeSessionFile(file, JSON.stringify({ ...JSON.parse(text), recording: 'it has none' }));
 
   const opened = await fault('list', '--session', file, '--new-keys', ...data);
-  expect(opened.server).toMatch(/without its history, because kubelab 0\.8\.0 .* Nothing else is missing\./);
+  expect(opened.server).toMatch(/without its history, because it has none.* their files outside volumes\.(?! Also)/);
   expect(opened.answer).toContain('node-1');
   expect((await fault('repair 1', ...data)).server).toMatch(/a fault is still active: .*node-1/);
   expect((await fault('list', ...data)).answer).not.toContain('node-1');

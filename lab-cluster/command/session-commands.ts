@@ -55,7 +55,7 @@ async function replay(file: string, output: Output): Promise<0 | 1> {
     const { replay: ran } = opened;
     if (ran !== undefined)
       output.out(`hash ${ran.hash}: ${ran.inputs} inputs, ${ran.events} events, ${clockOf(ran.timeUs)} of simulated time`);
-    if (opened.outcome === 'diverged') throw new Error(opened.text);
+    if (opened.hasDiverged) throw new Error(opened.text);
     const { kubernetes } = await lab.call('pause', null);
     output.out(
       `${opened.text} The cluster is at revision ${opened.revision}.${kubernetes ? ` It runs Kubernetes ${kubernetes.minor}.` : ''}`,

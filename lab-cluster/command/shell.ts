@@ -5,7 +5,7 @@ import { errorCode } from '../host/node/disk/error-code.ts';
 import { nodePlatform } from '../host/node/platform.ts';
 import { processStreams, type ShellStreams } from '../host/node/shell-streams.ts';
 import type { Output } from '../host/node/terminal-output.ts';
-import { bootWithAddons, checkedWarnings, choiceIn, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
+import { bootWithAddons, newClusterWarnings, choiceOrUsual, chosenRelease, createCluster, historyLimits, ScriptRunner } from '../index.ts';
 import type { ShellArguments } from './arguments.ts';
 import { commandDownload } from './downloads.ts';
 import { readImageFolder } from './image-folder.ts';
@@ -20,13 +20,13 @@ const SCRIPT_LIMIT_MS = 7_200_000;
 export async function shell(args: ShellArguments, output: Output, streams: ShellStreams = processStreams): Promise<number> {
   try {
     const { seed, preset, runtime, nodes } = args;
-    for (const warning of checkedWarnings(args)) output.err(`warning: ${warning}`);
+    for (const warning of newClusterWarnings(args)) output.err(`warning: ${warning}`);
     const images = args.images === undefined ? [] : readImageFolder(args.images);
     const files = args.files === undefined ? [] : readShellFiles(args.files, (problem) => output.err(`warning: ${problem}`));
-    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceIn(args) }, files, downloads: args.downloads };
+    const start = { cluster: { seed, preset, runtime, workers: nodes, images, ...choiceOrUsual(args) }, files, downloads: args.downloads };
     const screen = args.script === undefined ? streams.screen() : undefined;
     if (screen === undefined) return await runScript(readScript(args.script ?? '-'), start, streams, output);
-    screen.draw(`The cluster runs Kubernetes ${chosenRelease(args).minor}.\r\n`);
+    screen.draw(`The cluster runs Kubernetes ${chosenRelease(start.cluster).minor}.\r\n`);
     // The session's own text stays as it is: it may be a file in an editor.
     screen.draw('If a message names a page in docs/, run "kubelab help PAGE" in another terminal.\r\n');
     return await runSession(start, screen, nodePlatform);

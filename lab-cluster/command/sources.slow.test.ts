@@ -139,7 +139,7 @@ describe('links in overlays', needsUnix, () => {
     expect(await kubelab('check @/kustomization.yaml')).toEqual({
       code: 0,
       out: '',
-      err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.34.',
+      err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
     });
   });
 
@@ -152,7 +152,11 @@ describe('links in overlays', needsUnix, () => {
   test('a pipe beside a manifest is not read', async () => {
     const kubelab = inFolder({ 'a.yaml': settings });
     execFileSync('mkfifo', [path.join(kubelab.folder, 'kustomization.yaml')]);
-    expect(await kubelab('check @')).toEqual({ code: 0, out: '', err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.34.' });
+    expect(await kubelab('check @')).toEqual({
+      code: 0,
+      out: '',
+      err: 'Found no mistakes in 1 object. Checked for Kubernetes 1.37 (not compared with a real server).',
+    });
   });
 });
 

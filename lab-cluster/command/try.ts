@@ -1,7 +1,7 @@
 // `kubelab try`: reads a project, tries it, and prints the report.
 import { meaningOf } from '../base/causes/catalogue.ts';
 import { unknownNameHint } from '../manifests/validation/warnings/switches.ts';
-import { EXIT_CODES } from '../features/cluster-commands/rehearsal-arguments.ts';
+import { EXIT_CODES } from '../features/runner/result/result.ts';
 import type { Output } from '../host/node/terminal-output.ts';
 import { loadTry, type TryReport } from '../index.ts';
 import type { TryArguments } from './arguments.ts';
@@ -16,8 +16,6 @@ import { attempt, failNode, prepareRun, traceText, tryOptionsOf, writeOutput } f
 import { flowsOfRun } from './run-flows.ts';
 import { printScreen } from './run-screen.ts';
 import { sequenceOfRun } from './run-sequence.ts';
-
-const SEVERITIES = { mistake: 'error', warning: 'warning', limit: 'information' } as const;
 
 /** Returns the exit code. */
 export async function runTry(args: TryArguments, output: Output): Promise<number> {
@@ -66,9 +64,12 @@ function printReport(report: TryReport, { format, showsAll }: TryArguments, outp
   printScreen(output, (columns) => loadTry().screenLines(report, { columns, showsAll }));
 }
 
-function findingsForCi({ causes, until }: TryReport): readonly CiFinding[] {
-  const found = causes.flatMap(({ type, name, text, advice, places }) => {
-    const finding = { severity: SEVERITIES[type], rule: name, meaning: meaningOf(name), message: `${text} ${advice}`.trim() };
+function findingsForCi({ causes, questions, until }: TryReport): readonly CiFinding[] {
+  const others = causes.filter(({ question }) => question === undefined);
+  const all = [...others, ...questions.map((question) => ({ ...question, type: 'warning' }) as const)];
+  const found = all.flatMap(({ type, name, text, advice, places }) => {
+    const severity: CiFinding['severity'] = type === 'mistake' ? 'error' : 'warning';
+    const finding = { severity, rule: name, meaning: meaningOf(name), message: `${text} ${advice}`.trim() };
     return places.length === 0 ? [finding] : places.map((place) => ({ ...finding, ...place }));
   });
   return until?.isMet === false ? [...found, { severity: 'error', rule: 'until', message: `${until.condition} was not reached.` }] : found;

@@ -6,6 +6,7 @@ import { MAX_DRAWN_OBJECTS } from '../manifests/validation/picture/drawn-objects
 import { WHAT_IF_USAGE } from '../features/cluster-commands/what-if-usage.ts';
 import { CLUSTER_USAGE } from '../features/cluster-commands/usage.ts';
 import { BASE_RELEASE, DEFAULT_POD_LIMIT, DEFAULT_PRESET, MAX_POD_LIMIT, NEWEST_RELEASE, presets } from '../index.ts';
+import { CONFIRM_USAGE } from '../features/cluster-commands/confirm.ts';
 import { TRY_USAGE } from '../features/cluster-commands/try-usage.ts';
 import { AS_IN_CONFIG, RELEASE_SYNOPSIS, releaseUsage } from '../features/cluster-commands/release-arguments.ts';
 
@@ -17,6 +18,7 @@ export const OVERVIEW = `kubelab simulates Kubernetes ${BASE_RELEASE.minor} to $
   check FILE…          for a quick lint: errors and warnings, without a cluster
   run FILE…            to learn what each component does when you apply them
   test FILE…           once it works: find downtime in rollouts and failures
+  confirm NEED…        answer a question of try: your cluster has that object
   draw FILE…           draw the application and its broken links as SVG
 Run a cluster:
   serve                serve it to kubectl, helm, other clients and a browser
@@ -40,8 +42,7 @@ Teach:
   lesson check FOLDER  try a lesson that you have written
   grade FOLDER         grade the hand-ins of a class, or a learner's files
   page                 write the course, or your own lessons, as a web app
-kubelab COMMAND --help has the details. kubelab --version prints the version.
-kubelab help WORDS answers a question. kubelab help manual lists all pages.`;
+See also: kubelab COMMAND --help, kubelab help manual|WORDS, kubelab --version`;
 
 const PRESET_LINES = presets.map(({ name, summary }) => `                       ${name.padEnd(8)} ${summary}`).join('\n');
 
@@ -93,7 +94,7 @@ const DOWNLOAD_USAGE = `Nothing is downloaded from the real internet unless you 
   --download-cache FILE  keep the downloads in FILE. Without --allow-downloads, take them from there`;
 
 const CHANGE_USAGE = `With --from, it shows what a change does: it runs the old version, applies your files over it as your tool would, and restarts
-the pods. It lists what is deleted, rejected, unavailable or replaced, worst first. A harmless change exits with 0.
+the pods. It lists what is deleted, rejected, unavailable or replaced, worst first. Only new mistakes and new questions stop it.
 
   --from OLD            a Git revision such as main or HEAD, or a folder. For a branch, the merge base counts
   --tool NAME           what deploys the files, if kubelab detects the wrong one: ${TOOL_CHOICES.join(', ')}
@@ -146,7 +147,7 @@ Services of type LoadBalancer and NodePort get a port on 127.0.0.1, which it pri
   --preset NAME      what the cluster is like (default ${DEFAULT_PRESET.name}, or as saved in the data directory):
 ${PRESET_LINES}
   --runtime NAME     container runtime of the nodes: containerd, cri-o or docker (default containerd, or as saved)
-${releaseUsage(21, `${BASE_RELEASE.minor}, or as saved`)}
+${releaseUsage(21, `${NEWEST_RELEASE.minor}, or as saved`)}
   --seed N           another seed gives another history (default 1, or as saved in the data directory)
   --speed X          simulated seconds per real second, 0.01 to 1000 (default 1). With max, the cluster runs as fast as it
                      can while it has something to do, and its clock stands still in between
@@ -200,7 +201,7 @@ A summary on standard error says what was not checked, and what the cluster must
                      sarif: SARIF 2.1.0, for code scanning. github: annotations for GitHub Actions
   --unchecked HOW    error (default) or note: how to report manifests that cannot be checked. These are templates outside
                      a chart, bases from the internet, and custom resources of a kind without a schema
-  --strict           warnings count as errors
+  --strict           all warnings count as errors
   --complete         the files are all there is: an object that they need and do not have is an error
   --schemas DIR      JSON schemas of more custom kinds, in one of kubeconform's layouts. Common kinds are built in
   --skip-other-files for pre-commit hooks: skips named files of other tools, and succeeds without objects.
@@ -218,8 +219,8 @@ ${releaseUsage(21, `that of the served cluster, ${AS_IN_CONFIG}`)}
 The files that you name form one application, and so do the files of each subfolder, each chart and each overlay.
 A problem of a chart or an overlay is reported at the value, template, patch or resource where you can repair it.
 
-Exits with 1 if there are errors, if a file or manifest cannot be checked, or if there is no object to check. Otherwise it exits
-with 0. Warnings count only with --strict.`;
+Exits with 1 if there are errors, if something will fail in any cluster, if a file or manifest cannot be checked, or if there is no
+object to check. Otherwise it exits with 0. The other warnings count only with --strict.`;
 
 const DRAW_USAGE = `kubelab draw FILE… [--output FILE] [--level names|pods|labels] [--theme auto|light|dark] [--namespace NAME]
   [--size WIDTHxHEIGHT] [--ignore NAMES] [--images DIR] [--values FILE] [--set KEY=VALUE] [--release NAME]
@@ -319,6 +320,7 @@ export const USAGE = {
   try: TRY_USAGE.replace('[--all]', '[--from OLD] [--all]')
     .replace('or json', 'or json; for CI, sarif or github')
     .replace('\nExits', `\n${CHANGE_USAGE}\n\n${DOWNLOAD_USAGE}\n\n${FLAGS_OF_RUN}\n\nExits`),
+  confirm: CONFIRM_USAGE,
   run: RUN_USAGE,
   serve: SERVE_USAGE,
   shell: SHELL_USAGE,

@@ -10,7 +10,7 @@ const OTHER_HOME = /^~[^\\/]*(?=[\\/])/;
 const VARIABLE = /(?<=^|[\\/])(?:\$(?:env:)?[a-z_]\w*|\$\{[\w:]+\}|(?:%[a-z_]\w*%)+)(?=[\\/]|$)/i;
 
 /** Throws if the path has another user's home folder or a variable. A command would otherwise create a folder with that name. */
-export function expandPath(given: string, { sep, join }: path.PlatformPath = path): string {
+export function expandPath(given: string, { sep, join }: Pick<typeof path, 'sep' | 'join'> = path): string {
   const home = HOME.exec(given)?.[0];
   const rest = given.slice(home?.length ?? 0);
   const hasHome = home !== undefined && (sep === '\\' || !rest.startsWith('\\'));

@@ -13,6 +13,8 @@ import {
 import { type RequestResult, type Gateway, LAB_PATH, type SessionLink, type SessionReceiver, type StreamReceiver } from './gateway.ts';
 import { GatewayEtcd } from './gateway-etcd.ts';
 import { type CurrentCluster, GatewaySessions } from './gateway-sessions.ts';
+import { BrowserCredentials } from './real-browsers/browser-credentials.ts';
+import { admittedRequest, noteApiAnswer, openFiltered } from './real-browsers/filtered-gateway.ts';
 import type { Saver } from './saver.ts';
 import { answerMethod, type CallMethod } from './served-methods.ts';
 
@@ -55,6 +57,8 @@ export interface GatewayOwner {
 }
 
 export class ClusterGateway implements Gateway {
+  /** Every request passes these rules before it becomes an input. */
+  readonly credentials = new BrowserCredentials(() => this.#saver.touch?.());
   readonly #callMethod: CallMethod;
   readonly #current: () => CurrentCluster | undefined;
   readonly #onInput: () => void;
@@ -95,9 +99,10 @@ export class ClusterGateway implements Gateway {
     return this.#current()?.cluster.dateMs ?? 0;
   }
 
-  send(request: ApiRequest, done: (result: RequestResult) => void): void {
+  send(sent: ApiRequest, done: (result: RequestResult) => void): void {
     const current = this.#current();
     if (current === undefined) return done('refused');
+    const request = admittedRequest(this.credentials, sent);
     if (request.path.startsWith(LAB_PATH)) return void this.#answerMethod(request, done);
     const { cluster, pace } = current;
     const { problem } = this.#saver;
@@ -108,6 +113,7 @@ export class ClusterGateway implements Gateway {
     const settle = (result: RequestResult): void => {
       if (!this.#pending.delete(settle)) return;
       answered();
+      noteApiAnswer(this.credentials, request, result);
       this.#saver.afterSave((failure) => done(failure !== undefined && isChange(request, result) ? refusal(failure) : result));
     };
     this.#pending.add(settle);
@@ -127,7 +133,8 @@ export class ClusterGateway implements Gateway {
     return this.#current()?.cluster.reject(request, refusal) ?? refusal;
   }
 
-  open(request: ApiRequest, receiver: StreamReceiver): () => void {
+  open(sent: ApiRequest, receiver: StreamReceiver): () => void {
+    const request = admittedRequest(this.credentials, sent);
     const current = this.#current();
     if (current === undefined) {
       receiver.opened('refused');
@@ -151,6 +158,7 @@ export class ClusterGateway implements Gateway {
       if (output.type === 'end') return this.#end(stream);
       if (output.type !== 'api') return;
       stream.answered();
+      noteApiAnswer(this.credentials, request, output.fault ?? output.response);
       stream.isJson = output.fault !== undefined || output.response.headers?.['content-type'] === undefined;
       stream.isOpen = output.fault === undefined && output.response.code === 200 && output.response.body === undefined;
       stream.receiver.opened(output.fault ?? output.response);
@@ -160,15 +168,22 @@ export class ClusterGateway implements Gateway {
   }
 
   visit(visit: AnyVisit, receiver: SessionReceiver): SessionLink {
-    return this.#sessions.visit(visit, receiver);
+    return openFiltered(this.credentials, (filtered) => this.#sessions.visit(visit, filtered), receiver);
   }
 
   login(login: Login, receiver: SessionReceiver): SessionLink {
     return this.#sessions.login(login, receiver);
   }
 
-  connect(request: ApiRequest, receiver: SessionReceiver): SessionLink {
-    return this.#sessions.connect(request, receiver);
+  connect(sent: ApiRequest, receiver: SessionReceiver): SessionLink {
+    const request = admittedRequest(this.credentials, sent);
+    const open = (each: SessionReceiver): SessionLink => this.#sessions.connect(request, each);
+    return request.path.endsWith('/portforward') ? openFiltered(this.credentials, open, receiver) : open(receiver);
+  }
+
+  /** For the programs of the simulated computer. They have no credentials but those that the user types, so their bytes pass unchanged. */
+  get simulatedSessions(): Pick<GatewaySessions, 'connect' | 'visit'> {
+    return this.#sessions;
   }
 
   /** Call this when the cluster is replaced or stopped. Resets the connections of pending requests, and ends all streams. */

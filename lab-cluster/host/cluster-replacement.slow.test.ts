@@ -97,7 +97,7 @@ test.each([
       const lab = new HostedLab();
       await lab.ask('start', { workers: 1 });
       const type = await openTerminal(lab);
-      if (isLink) expect(await lab.ask('openLink', { address: fragment })).toEqual({ type: 'exact' });
+      if (isLink) expect(await lab.ask('openLink', { address: fragment })).toEqual({ type: 'replayed' });
       else expect(await lab.ask('openSessionFile', { text })).toMatchObject({ outcome: 'replayed' });
       await lab.ask('resume', null);
       expect(await type(status)).toContain(expected);

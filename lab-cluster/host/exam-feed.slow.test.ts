@@ -69,11 +69,13 @@ test('each task has its own cluster and files, which continue in another worker 
     [false, true, 'There is no file /opt/answers/name.'],
   ]);
 
-  // In a later release, the inputs may lead to another hash.
-  const desks = { 0: first.desks()[0]?.replace(/(?<="hash":")[^"]+/, 'other') ?? '', 1: '{' };
+  // In a later release, the inputs may lead to another hash. Their repetition still reaches the stored state, so nothing restarts.
+  const desks = { 0: (first.desks()[0] ?? '').replace(/(?<="hash":")[^"]+/, 'other'), 1: '{' };
+  expect(desks[0]).toContain('"hash":"other"');
   const updated = await sit({ from: first.sitting(), desks }, 60_000);
   expect(await updated.type('cat given.txt; k get configmap wall -o name')).toEqual(['mine', 'configmap/wall']);
-  expect(updated.desks()[0]).toContain('"resume":');
+  expect(updated.desks()[0]).toContain('"hash":');
+  expect(updated.desks()[0]).not.toContain('"resume":');
   await updated.lab.ask('actInExam', { action: 'end' });
   expect(updated.sitting().tasks.map(({ problem }) => problem)).toEqual([undefined, 'its saved cluster is damaged']);
 });

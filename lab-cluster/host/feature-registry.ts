@@ -14,6 +14,7 @@ import { LocalPorts } from './local-ports.ts';
 import { PacketFeed } from './packet-feed.ts';
 import { PictureFeed } from './picture-feed.ts';
 import { PreparedCheck } from './prepared/prepared-check.ts';
+import { ImportedLesson } from './prepared/imported-lesson.ts';
 import { PreparedLesson } from './prepared/prepared-lesson.ts';
 import { SessionFeed } from './session-feed.ts';
 import { SmallClusterHolder } from './small-cluster-holder.ts';
@@ -49,5 +50,6 @@ export const features: readonly FeatureClass[] = [
   WhatIfRunner,
   SmallClusterHolder,
   PreparedLesson,
+  ImportedLesson,
   PreparedCheck,
 ];

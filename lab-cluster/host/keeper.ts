@@ -1,6 +1,7 @@
 // Keeps the cluster of an editor window in a folder: decides when it is saved, and continues a saved one. It uses no files itself.
-import { applyLasting, type Cluster, type ClusterOptions } from '../index.ts';
+import { applyLasting, type Cluster, type ClusterOptions, type SavedState } from '../index.ts';
 import { applyEarly, delaysResume } from '../cluster/faults/lasting-faults.ts';
+import { saveLogs } from '../cluster/saved/saved-logs.ts';
 import { Bookmarks } from './bookmarks.ts';
 import type { SavedPast } from './saved-past.ts';
 import { keptLooks, type NotedState, optionsToContinue, type UserNotes, withNotes } from './saved-notes.ts';
@@ -13,6 +14,9 @@ import { LessonFeed } from './lesson-feed.ts';
 import { LocalPorts } from './local-ports.ts';
 import type { KeepRequest, KeepResult, SavedFile } from './saved-folder-types.ts';
 import { TerminalFeed } from './terminal-feed.ts';
+
+/** Logs change all the time, so they are read only at the end and after the user has done something, and then at most this often. */
+const LOGS_EVERY_MS = 10_000;
 
 export class Keeper implements LabFeature, Saver {
   /** The lists that the editor keeps with the cluster, by their names. */
@@ -31,6 +35,8 @@ export class Keeper implements LabFeature, Saver {
   #continued: UserNotes | undefined;
   #pace: UserNotes['pace'];
   #speedSetting: Speed | undefined;
+  /** The logs that each save repeats. `isStale`: the user has done something since they were read. */
+  #logs: { readonly files: SavedState['files']; readonly readAtMs: number; isStale: boolean } | undefined;
 
   constructor(lab: Lab) {
     this.#lab = lab;
@@ -72,6 +78,7 @@ export class Keeper implements LabFeature, Saver {
 
   async close(): Promise<void> {
     const file = this.#file;
+    this.#logs = undefined;
     await this.#past?.close();
     await file?.close();
     if (this.#file === file) this.#file = undefined;
@@ -106,6 +113,7 @@ export class Keeper implements LabFeature, Saver {
     this.#savedLooks = [];
     if (this.#continued !== undefined) this.#restore(this.#continued);
     this.#kept = undefined;
+    this.#logs = undefined;
     // While a cluster starts, its lesson is not set yet. So the file stays as it is until then.
     const source: StateSource = {
       get revision() {
@@ -113,8 +121,10 @@ export class Keeper implements LabFeature, Saver {
       },
       save: (since) => {
         const state = lab.isBooting ? undefined : cluster.save(since, 'all');
-        if (state !== undefined) past?.save();
-        return state && withNotes(state, cluster, options, lab.feature(LessonFeed).running, this.#userNotes());
+        if (state === undefined) return undefined;
+        past?.save();
+        const files = { ...state.files, ...this.#logsOf(cluster) };
+        return withNotes({ ...state, files }, cluster, options, lab.feature(LessonFeed).running, this.#userNotes());
       },
     };
     this.#file?.follow(source, options);
@@ -148,6 +158,7 @@ export class Keeper implements LabFeature, Saver {
 
   /** Saves everything, also the clock, the volumes and the bookmarks. Resolves with the problem if that fails. */
   async save(): Promise<string | undefined> {
+    if (this.#logs !== undefined) this.#logs.isStale = true;
     this.touch();
     const problem = await new Promise<string | undefined>((resolve) => this.afterSave(resolve));
     await this.#past?.saved;
@@ -166,6 +177,13 @@ export class Keeper implements LabFeature, Saver {
     if (isDue) void this.save();
   }
 
+  #logsOf({ parts }: Cluster): SavedState['files'] {
+    const nowMs = this.#lab.platform.nowMs();
+    if (this.#logs === undefined || (this.#logs.isStale && nowMs - this.#logs.readAtMs >= LOGS_EVERY_MS))
+      this.#logs = { files: saveLogs(parts), readAtMs: nowMs, isStale: false };
+    return this.#logs.files;
+  }
+
   #userNotes(): UserNotes {
     const lab = this.#lab;
     return {
@@ -173,12 +191,14 @@ export class Keeper implements LabFeature, Saver {
       computers: lab.feature(TerminalFeed).save(),
       ports: lab.feature(LocalPorts).save(),
       openedServices: [...lab.feature(LocalPorts).openedServices],
+      credentials: lab.gateway.credentials.save(),
       memos: [...this.memos],
       work: lab.feature(LessonFeed).recorder?.save(),
     };
   }
 
-  #restore({ computers = [], ports = [], openedServices = [] }: UserNotes): void {
+  #restore({ computers = [], ports = [], openedServices = [], credentials }: UserNotes): void {
+    if (credentials !== undefined) this.#lab.gateway.credentials.restore(credentials);
     this.#lab.feature(TerminalFeed).restore(computers);
     this.#lab.feature(LocalPorts).restore(ports, openedServices);
   }

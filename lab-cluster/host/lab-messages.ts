@@ -64,6 +64,8 @@ export interface Past {
   readonly timeline: number;
   /** In the order of their instants. */
   readonly bookmarks: readonly BookmarkRow[];
+  /** Up to this instant, the timeline is a repetition of a history that did not replay exactly. */
+  readonly repeatedUntilUs?: Micros;
 }
 
 export interface BookmarkRow {

@@ -50,6 +50,6 @@ test("a session without a history opens after eleven years with new certificates
 
 test("last year's link opens at its instant, and continues at its own date", async () => {
   const lab = await labAfter(400);
-  expect(await lab.ask('openLink', { address })).toEqual({ type: 'exact' });
+  expect(await lab.ask('openLink', { address })).toEqual({ type: 'replayed' });
   await expectWorking(lab, 400);
 });

@@ -8,6 +8,7 @@ import type { LessonRecording } from '../features/hand-in/record/lesson-recorder
 import type { Speed } from './lab-messages.ts';
 import { lookList } from './methods/checks.ts';
 import { type LabOptions, params } from './methods/start-options.ts';
+import type { SavedCredentials } from './real-browsers/browser-credentials.ts';
 import { savedFaults } from '../cluster/faults/saved-faults.ts';
 import type { Snapshot } from '../cluster/time/snapshots/snapshot.ts';
 
@@ -25,6 +26,7 @@ export interface UserNotes {
   readonly computers?: readonly (readonly [string, SavedDisk])[];
   readonly ports?: readonly (readonly [string, number])[];
   readonly openedServices?: readonly string[];
+  readonly credentials?: SavedCredentials;
   /** What the learner has done in the lesson, for a hand-in. */
   readonly work?: LessonRecording | undefined;
   /** The lists of the method `memo`. */
@@ -38,9 +40,8 @@ interface Notes extends UserNotes {
   readonly calendarMs: number;
   /** What a reload applies. */
   readonly faults: readonly LastingFault[];
-  /** With these two, the state is a snapshot. Releases before 0.10 saved neither. */
+  /** With these, the state is a snapshot. */
   readonly activeFaults?: Snapshot['faults'];
-  readonly tooLarge?: Snapshot['tooLarge'];
   readonly lesson?: SavedAttempts;
   /** The colours and symbols of workloads. */
   readonly looks?: readonly (readonly [string, Look])[];
@@ -72,8 +73,8 @@ export function withNotes(
 }
 
 /** For the stored state of a bookmark. */
-export function withOptions({ state, faults, tooLarge }: Omit<Snapshot, 'dateMs'>, options: ClusterOptions | LabOptions): SavedState {
-  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [], activeFaults: faults, tooLarge };
+export function withOptions({ state, faults }: Omit<Snapshot, 'dateMs'>, options: ClusterOptions | LabOptions): SavedState {
+  const notes: Notes = { version: VERSION, options: ownOptions(options, state), calendarMs: 0, faults: [], activeFaults: faults };
   return { ...state, files: { ...state.files, [NOTES]: JSON.stringify(notes) } };
 }
 
@@ -83,7 +84,7 @@ export function withOptionsOf(kept: NotedState, running: ClusterOptions): Cluste
   return Object.fromEntries([...others, ...Object.entries(kept.options)]);
 }
 
-/** They repeat the state's release. An older kubelab does not know that option, and so leaves the cluster alone. */
+/** They name the release of the state, whichever one the given options ask for. */
 function ownOptions(options: ClusterOptions | LabOptions, resume: SavedState): LabOptions {
   return Object.fromEntries(Object.entries(withExactRelease({ ...(options as ClusterOptions), resume })).filter(([name]) => isOwn(name)));
 }

@@ -38,6 +38,8 @@ export interface SavedPast {
   readonly restarts: readonly number[];
   /** Call this with each new cluster, before it runs. The first call adds the kept bookmarks. */
   follow(cluster: Cluster, options: ClusterOptions, bookmarks: Bookmarks): void;
+  /** Keeps the timeline of a cluster that does not run. Bookmarks with its options lead there. */
+  keepRepetition(cluster: Cluster, options: ClusterOptions): void;
   /** Writes the new inputs and the changed bookmarks. */
   save(): void;
   /** Resolves when these writes have ended. A failure is reported, and does not reject. */

@@ -67,6 +67,11 @@ export class TerminalFeed implements LabFeature {
     return [...this.#disks, ...[...this.#computers].map(([key, computer]) => [key, computer.save()] as const)];
   }
 
+  /** The files of the running lesson's computer. Undefined if it has never run. */
+  get lessonDisk(): SavedDisk | undefined {
+    return this.save().findLast(([key]) => key !== OWN)?.[1] ?? this.#solvedDisk;
+  }
+
   restore(disks: ReturnType<TerminalFeed['save']>): void {
     for (const [key, disk] of disks) this.#disks.set(key, disk);
     this.#isRestarted = true;

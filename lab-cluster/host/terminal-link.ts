@@ -29,8 +29,8 @@ export function createTerminalLink(lab: Lab, owner: () => ComputerLink['owner'])
     endAction: (end) => lab.current()?.cluster.apply({ type: 'action-end', ...end }),
     send: (request, done) => gateway.send(withUser(request), done),
     open: (request, receiver) => gateway.open(withUser(request), receiver),
-    connect: (request, receiver) => gateway.connect(withUser(request), receiver),
-    visit: (visit, receiver) => gateway.visit(visit, receiver),
+    connect: (request, receiver) => gateway.simulatedSessions.connect(withUser(request), receiver),
+    visit: (visit, receiver) => gateway.simulatedSessions.visit(visit, receiver),
     login: (login, receiver) => gateway.login(login, receiver),
     etcd: gateway.etcd,
     act(action, answer) {

@@ -1,6 +1,5 @@
 // Takes a lab to another point of history: by an exact replay, or by a start from a stored state. The new cluster is built in slices
 // beside the paused one, and replaces it only when it is complete. So a failure loses nothing.
-import { NEWEST_GENERATION } from '../api/shared/releases/generations.ts';
 import {
   clockOf,
   type Cluster,
@@ -16,9 +15,19 @@ import {
   type SavedState,
   stateAtRevision,
 } from '../index.ts';
+import { REPEATED_PAST } from '../cluster/time/reopen/reopened-text.ts';
 import { type Arrival, Cancelled, type Goal } from './arrival.ts';
 import { type Bookmark, Bookmarks } from './bookmarks.ts';
-import { arriveAtRestart, arriveAtSaved, arriveBefore, keptSnapshot, restartAfter, type Surroundings } from './earlier-runs.ts';
+import {
+  arriveAtRestart,
+  arriveAtSaved,
+  arriveBefore,
+  endAt,
+  isBefore,
+  keptSnapshot,
+  restartAfter,
+  type Surroundings,
+} from './earlier-runs.ts';
 import { Keeper } from './keeper.ts';
 import { LessonFeed } from './lesson-feed.ts';
 import type { BookmarkRow, Past } from './lab-messages.ts';
@@ -27,7 +36,8 @@ import type { Lab } from './lab.ts';
 import { Spares } from './spares/spares.ts';
 import { missingAt, missingText } from '../cluster/time/snapshots/missing.ts';
 import { type Snapshot, takeSnapshot } from '../cluster/time/snapshots/snapshot.ts';
-import { RESTART_LIMIT_US, startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
+import { optionsToResume, RESTART_LIMIT_US, startSnapshot } from '../cluster/time/snapshots/start-snapshot.ts';
+import { invariant } from '../base/sim/invariant.ts';
 import { savedFaults } from '../cluster/faults/saved-faults.ts';
 
 const SLICE_MS = 40;
@@ -61,11 +71,15 @@ export class TimeTravel implements LabFeature {
 
   beforeStart(): void {
     this.bookmarks.clear();
+    this.#past = { timeline: this.#past.timeline, bookmarks: this.#past.bookmarks };
   }
 
   beforeReplace(cluster: Cluster, options: ClusterOptions): void {
     this.bookmarks.follow(cluster, options);
-    this.#past = { ...this.#past, timeline: this.#past.timeline + 1 };
+    const { timeline, bookmarks } = this.#past;
+    // What the user does after a rewind is no repetition.
+    const repeated = options.repeatedUntilUs !== undefined && { repeatedUntilUs: Math.min(options.repeatedUntilUs, cluster.nowUs) };
+    this.#past = { timeline: timeline + 1, bookmarks, ...repeated };
     closeLeftClients(cluster);
   }
 
@@ -186,6 +200,7 @@ export class TimeTravel implements LabFeature {
       if (cause !== 'new keys' && cause !== 'renewal')
         this.#lab.feature(LessonFeed).expectAfterDrillStart(arrival.cluster, arrival.options);
       const left = cause === undefined ? undefined : this.#markLeft(cause);
+      this.#markRepeatedPast(arrival);
       this.#lab.replaceCluster(arrival.cluster, arrival.options);
       return left && this.bookmarks.rows.find(({ id }) => id === left.id);
     });
@@ -211,7 +226,7 @@ export class TimeTravel implements LabFeature {
 
   /** Starts a cluster from a stored state, at the date `dateMs`. That begins a new history. */
   async startFrom(settings: ClusterOptions, state: SavedState, dateMs: number): Promise<Arrival> {
-    const options = { ...settings, generation: NEWEST_GENERATION, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
+    const options = optionsToResume(settings, state, dateMs);
     const cluster = createCluster(options);
     await this.inSlices(bootSteps(cluster));
     return { cluster, options };
@@ -248,7 +263,16 @@ export class TimeTravel implements LabFeature {
   #earlier(goal: Goal): (() => Promise<Arrival>) | undefined {
     const around = this.#surroundings();
     const restart = around && restartAfter(around, goal);
+    const { resume } = this.#lab.options;
+    const repeated = this.bookmarks.all.find(({ isRestart, snapshot }) => isRestart && resume !== undefined && snapshot?.state === resume);
+    if (repeated !== undefined && isBefore(goal, repeated) && (restart ?? repeated) === repeated)
+      return () => this.#replayBefore(repeated, goal);
     return around && restart && (() => arriveBefore(around, restart, goal));
+  }
+
+  #replayBefore({ options, recording, timeUs }: Bookmark, goal: Goal): Promise<Arrival> {
+    invariant(options !== undefined && recording !== undefined, () => 'a repeated past has no recording');
+    return this.replay(options, recording.inputs, endAt(goal, options, timeUs));
   }
 
   #started(): Lab {
@@ -308,6 +332,16 @@ export class TimeTravel implements LabFeature {
     }
     const end = pastUs === undefined ? { eventCount: cluster.eventCount, atUs: timeUs } : { timeUs };
     return { ...facts, recording: { inputs: cluster.inputs.filter(({ atUs }) => atUs <= timeUs), end } };
+  }
+
+  /** The repetition becomes the time before a restart, so rewinds and forks reach it. */
+  #markRepeatedPast({ past, snapshot }: Arrival): void {
+    if (past === undefined || snapshot === undefined) return;
+    const { cluster, options } = past;
+    this.#lab.feature(Keeper).past?.keepRepetition(cluster, options);
+    const recording = { inputs: cluster.inputs, end: { eventCount: cluster.eventCount, atUs: cluster.nowUs } };
+    const place = { timeUs: snapshot.state.timeUs, revision: cluster.revision, dateMs: snapshot.dateMs, isHere: false };
+    this.bookmarks.add({ ...place, name: REPEATED_PAST, options, recording, snapshot, isFork: true, isRestart: true });
   }
 
   /** A bookmark at the same point serves again, so that switching between two timelines adds none. */

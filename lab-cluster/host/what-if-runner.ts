@@ -1,7 +1,7 @@
 // Holds the running What ifs: that of the view, and those of commands. Each works only while its caller asks, so a closed view costs no time.
 import type { Experiment } from '../features/what-if/experiment.ts';
 import { loadWhatIfs } from '../features/what-if/load-what-if.ts';
-import type { Steps } from '../features/what-if/run/run.ts';
+import type { Steps } from '../features/what-if/run/copy-run.ts';
 import type { BoxAddress } from '../pictures/inside/box-types.ts';
 import type { WhatIfOffer, WhatIfQuestion } from '../pictures/inside/what-if/change-types.ts';
 import type { WhatIfState } from '../pictures/inside/what-if/what-if-types.ts';

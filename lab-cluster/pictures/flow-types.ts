@@ -54,8 +54,7 @@ export interface EvidenceRow {
 
 /** At most four cells, or three rows. */
 export type Evidence =
-  | { readonly cells: readonly EvidenceCell[] }
-  | { readonly columns: readonly string[]; readonly rows: readonly EvidenceRow[] };
+  { readonly cells: readonly EvidenceCell[] } | { readonly columns: readonly string[]; readonly rows: readonly EvidenceRow[] };
 
 export interface FlowStep {
   /** From 1. */

@@ -4,11 +4,13 @@ import type { Entrance } from './request/entrance-types.ts';
 /** The report of `kubelab try`, arranged for a card. */
 export interface ProjectResult {
   readonly outcome: 'passed' | 'failed' | 'not-judged';
+  /** Such as `The wiring holds`. */
+  readonly title?: string;
   /** Only the user's own. */
   readonly workloads: { readonly up: number; readonly all: number; readonly names: ResultFinding['objects'] };
   /** The main one first. */
   readonly addresses: readonly ResultAddress[];
-  /** Mistakes, then what could not be judged, then warnings. */
+  /** Mistakes, then open questions, then warnings. */
   readonly findings: readonly ResultFinding[];
   readonly needs: readonly { readonly label: string; readonly texts: readonly string[] }[];
   /** Sentences about the needs, such as that a controller is retired. */
@@ -31,6 +33,7 @@ export interface ResultAddress {
 }
 
 export interface ResultFinding {
+  /** A `limit` is an open question. */
   readonly type: 'mistake' | 'limit' | 'warning';
   /** These three are those of `kubelab try`. */
   readonly name: string;
@@ -40,6 +43,8 @@ export interface ResultFinding {
   readonly objects: readonly { readonly kind: string; readonly namespace?: string | undefined; readonly name: string }[];
   /** Only if the mistake has just one repair, and that repair does no harm. */
   readonly fix?: (LineEdit & { readonly title: string }) | undefined;
+  /** If "My cluster has it" answers the question: the key to set under `needs`, and the top of the repository. */
+  readonly need?: { readonly key: string; readonly root: string } | undefined;
 }
 
 export interface ResultPlace {

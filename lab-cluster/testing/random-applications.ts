@@ -62,7 +62,7 @@ const BACKENDS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-function proxy(name: string, next: string, service: string): readonly string[] {
+function proxy(name: string, next: string, service: string, header: string): readonly string[] {
   const action = `«${name} answer|proxy_pass http://${next}:80|return 500»; «${name} redirect||if ($uri = /) { return 302 /; }»`;
   const container = [
     `volumeMounts: [{ name: settings, mountPath: /etc/nginx/conf.d }]`,
@@ -71,7 +71,7 @@ function proxy(name: string, next: string, service: string): readonly string[] {
     `resources: { «${name} field|requests|request»: { cpu: ‹${name} CPU|50m|80m› } }`,
   ];
   return [
-    flowManifest('ConfigMap', name, `data: { default.conf: "server { listen 80; location / { ${action} } }" }`),
+    flowManifest('ConfigMap', name, `data: { default.conf: "server { listen 80; location / { ${header}${action} } }" }`),
     flowWorkload(name, {
       image: `nginx:«${name} image|1.27|1.277»`,
       spec: `replicas: ‹${name} replicas|1|2›,`,
@@ -96,10 +96,12 @@ export function randomApplication(rng: Rng): EditedApplication {
   const pick = <T>(items: readonly T[]): T => items[rng.below(items.length)] as T;
   const [backend, objects] = pick(Object.entries(BACKENDS));
   const [hasIngress, hasMiddle] = [pick([true, false]), pick([true, false])];
+  // WordPress redirects to the host that it was asked for, which must be the visitor's.
+  const header = backend.startsWith('WordPress') ? 'proxy_set_header Host $host; ' : '';
   const template = [
     ...objects,
-    ...(hasMiddle ? proxy('middle', 'app', '') : []),
-    ...proxy('front', hasMiddle ? 'middle' : 'app', hasIngress ? '' : 'type: LoadBalancer,'),
+    ...(hasMiddle ? proxy('middle', 'app', '', header) : []),
+    ...proxy('front', hasMiddle ? 'middle' : 'app', hasIngress ? '' : 'type: LoadBalancer,', header),
     ...(hasIngress ? [flowIngress('shop', 'front', 'ingressClassName: nginx', 'number: «Ingress port|80|81»')] : []),
     ...JOBS,
   ].join('\n---\n');

@@ -61,6 +61,8 @@ export interface Process extends Credentials {
    * example of a full disk.
    */
   print(text: Bytes): Task<Errno | undefined>;
+  /** Why `print` lost output on a full disk. The process then fails at its end, unless its program deals with the error and clears this. */
+  lostOutput: Errno | undefined;
   /** Writes to standard error. */
   complain(text: Bytes): Task<void>;
   /** Tells the user about a limit of the simulation on standard error, and records it. */
@@ -145,25 +147,6 @@ export interface System {
   readonly pingers: 'everyone' | 'root' | 'none';
   /** The CPUs that the container may use: 0.5 for a limit of 500m. */
   readonly cpus: number;
-  /** False in a history from before that correction of the simulator. */
-  isCorrected(
-    name:
-      | 'BoundedSizes'
-      | 'CheckedNginxConfiguration'
-      | 'NginxResolversAndValues'
-      | 'UnknownSiblingPorts'
-      | 'WordPressPorts'
-      | 'CurlLookupDeadline'
-      | 'MetalLbWebhook'
-      | 'DatabaseBehindScript'
-      | 'DdNamesFileLimit'
-      | 'DotsInIngressPaths'
-      | 'PgIsReadyArguments'
-      | 'ConditionalColumns'
-      | 'NeedlessRedisPassword'
-      | 'SentinelPort'
-      | 'UnsimulatedPackages',
-  ): boolean;
   /** Whether another container with the same network runs a placeholder, whose real program may listen on any port. */
   hasUnknownSibling(): boolean;
   /** Calls `act` after a time, for deadlines. */

@@ -104,6 +104,10 @@ test.each([
   expect(exitCode).not.toBe(0);
 });
 
+test('dd gets whole blocks of random bytes', () => {
+  expect(run('dd if=/dev/urandom of=noise bs=1M count=3 2> /dev/null; wc -c < noise').stdout).toBe(`${3 << 20}\n`);
+});
+
 test.each([
   python('import os; os.urandom(200 << 20)'),
   python('open("/dev/urandom", "rb").read(200 << 20)'),
@@ -149,16 +153,3 @@ test.each([python('list(range(10**8))'), python('bytes(10**9)'), node('new Array
     expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 137 });
   },
 );
-
-test('a history of an earlier generation keeps its results', () => {
-  const script = `printf %${LARGE}s x | wc -c; ${python('bytes(10**9)')}`;
-  expect(run(script, { isCorrected: (name) => name !== 'BoundedSizes' })).toMatchObject({ stdout: '1048576\n', exitCode: 137 });
-});
-
-test.each([
-  python('items = [1, 0] * 500000; items.sort()'),
-  python('import random; random.shuffle([0] * 200000)'),
-  'shuf -n 1 -e {1..99999} {1..99999}',
-])('%s is still killed in a history of an earlier generation', (script) => {
-  expect(run(script, { isCorrected: (name) => name !== 'BoundedSizes' }).exitCode).toBe(137);
-});

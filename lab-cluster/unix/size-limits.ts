@@ -1,5 +1,4 @@
 // The limits on the size of a program's values. All containers share one thread and one heap, so a huge value would stop the cluster.
-import type { System } from './program.ts';
 import { ToolFailure } from './text/tool-failure.ts';
 import { limitError } from './unsimulated.ts';
 
@@ -24,23 +23,18 @@ export function isEngineLimit(error: RangeError): boolean {
   return !('isOutOfMemory' in error);
 }
 
-/** Histories of earlier generations replay without these limits. */
-export function hasSizeLimits(system: Pick<System, 'isCorrected'>): boolean {
-  return system.isCorrected('BoundedSizes');
-}
-
-/** Ends a tool with a message about the limit. Histories of earlier generations go on. */
-export function refuseSize(system: Pick<System, 'isCorrected'>, limit: string): void {
-  if (hasSizeLimits(system)) throw limitError(limit, (message) => new ToolFailure(message));
+/** Ends a tool with a message about the limit. */
+export function refuseSize(limit: string): never {
+  throw limitError(limit, (message) => new ToolFailure(message));
 }
 
 /** For a tool that keeps this many lines in memory. */
-export function checkLines(system: Pick<System, 'isCorrected'>, count: number): void {
-  if (count > MAX_LINES) refuseSize(system, 'more than 2 million lines at once');
+export function checkLines(count: number): void {
+  if (count > MAX_LINES) refuseSize('more than 2 million lines at once');
 }
 
-export function checkWidth(system: Pick<System, 'isCorrected'>, width: number): void {
-  if (width > MAX_COLUMNS) refuseSize(system, `a width of more than ${MAX_COLUMNS}`);
+export function checkWidth(width: number): void {
+  if (width > MAX_COLUMNS) refuseSize(`a width of more than ${MAX_COLUMNS}`);
 }
 
 /** The size of a number, rounded up to whole hexadecimal digits. */

@@ -3,12 +3,25 @@ import type { Task } from '../base/sim/sim.ts';
 import { noteOnIgnored } from '../base/text/commands/ignored-note.ts';
 
 export type Unsimulated =
-  /** A placeholder ran instead of an unknown program. */
-  | { readonly type: 'placeholder' }
+  /** A placeholder ran instead of an unknown program. One that is a server says where it listened. */
+  | { readonly type: 'placeholder'; readonly listens?: PlaceholderPorts }
   /** A simulated program lacks a feature. `text` says which. */
   | { readonly type: 'feature'; readonly text: string }
-  /** A server runs without some of its options. `text` is the note for the user. It changes no verdict. */
-  | { readonly type: 'options'; readonly text: string };
+  /** A program runs without some of its options, so nothing has checked their values. `text` is the note for the user. */
+  | { readonly type: 'options'; readonly names: readonly string[]; readonly text: string };
+
+/**
+ * Why a placeholder listens where it does. `settings`: its command line or a variable names the port.
+ * `guess`: nothing names one. `none`: nothing names one, and another container may be the pod's server.
+ */
+export type PortSource = 'declared' | 'dockerfile' | 'image-file' | 'settings' | 'guess' | 'none';
+
+export interface PlaceholderPorts {
+  readonly ports: readonly number[];
+  readonly source: PortSource;
+  /** It also listens wherever its Services send. */
+  readonly followsServices?: true | undefined;
+}
 
 /** What is not simulated, or the only thing that is. */
 export type Limit = string | { readonly only: string };
@@ -28,7 +41,9 @@ const MAX_CHARACTERS = 300;
 /** Keeps the first facts of each type, each once. */
 export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
   if (fact.type === 'placeholder') {
-    if (!facts.some(({ type }) => type === 'placeholder')) facts.push(fact);
+    const index = facts.findIndex(({ type }) => type === 'placeholder');
+    if (index < 0) facts.push(fact);
+    else if (fact.listens !== undefined) facts[index] = fact;
     return;
   }
   const text = fact.text.trim().slice(0, MAX_CHARACTERS);
@@ -38,6 +53,10 @@ export function keepFact(facts: Unsimulated[], fact: Unsimulated): void {
 
 export function changesVerdict({ type }: Unsimulated): boolean {
   return type !== 'options';
+}
+
+export function skippedOptionsFact(program: string, names: readonly string[]): Unsimulated {
+  return { type: 'options', names, text: noteOnIgnored(program, names) };
 }
 
 /** Records nothing, so it is only for what a server tells its client, or an editor its user. */

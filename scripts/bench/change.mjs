@@ -22,8 +22,8 @@ export async function measureChange({ quick, before }) {
   try {
     const one = await repository(folder, 1, withNewImage);
     const calls = {
-      plain: [one, [], /It runs/],
-      ...(before && { earlier: [one, [], /It runs/, before] }),
+      plain: [one, [], /It runs|The wiring holds/],
+      ...(before && { earlier: [one, [], /It runs|The wiring holds/, before] }),
       one: [one, FROM, /\b1 rollout/],
       five: [await repository(folder, 5, withNewImage), FROM, /\b1 rollout/],
       fifty: [await repository(folder, 50, withNewImage), FROM, /\b1 rollout/],

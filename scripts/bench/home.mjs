@@ -31,7 +31,7 @@ export async function measureHome({ quick, olderSite }) {
   };
   const roundOf = async (site) => ({
     usable: await timeAt(site.url, drive.usableMs),
-    sample: (await timeAt(`${site.url}#playground`, (page) => drive.firstPod(page, '.lenses button'))).podMs,
+    sample: (await timeAt(`${site.url}#/playground`, (page) => drive.firstPod(page, '.lenses button'))).podMs,
     ...(site === own && { home: await timeAt(site.url, drive.homePodMs), file: await timeAt(site.singleFileUrl, drive.homePodMs) }),
   });
   try {

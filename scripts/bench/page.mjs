@@ -52,7 +52,7 @@ async function measureRound(browser, drive, site) {
   };
   const firstPod = (url) =>
     visit(async (page) => {
-      await page.goto(`${url}#playground`, { waitUntil: 'domcontentloaded' });
+      await page.goto(`${url}#/playground`, { waitUntil: 'domcontentloaded' });
       return drive.firstPod(page, '.lenses button');
     });
   site.sent.length = 0;

@@ -1,9 +1,11 @@
 // Lists the bundles, and says which of them each part of the product needs.
+import { NODE_OF_VS_CODE } from '../lib/bundle.mjs';
 import { boxesOfView, lazyBundles, lazyInBrowsers } from '../lib/lazy-bundles.mjs';
 import { pageBundles } from '../lib/page-build.mjs';
 import { root } from '../lib/paths.mjs';
 
-const node = { platform: 'node', target: 'node20' };
+// The CLI shares its worker and its lazy bundles with the extension.
+const node = { platform: 'node', target: NODE_OF_VS_CODE };
 const browser = { platform: 'browser', target: 'es2022' };
 
 /** One file serves Node's worker and both web workers, because they share almost all code. A browser never runs the modules for Node. */

@@ -1,9 +1,12 @@
-// Bundles TypeScript programs into single files for Node 20.
+// Bundles TypeScript programs into single files for Node.
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { dist, root } from './paths.mjs';
+
+/** The extension runs in the Node that VS Code brings. This is that of the oldest VS Code in `engines`. */
+export const NODE_OF_VS_CODE = 'node20';
 
 /**
  * Bundles `entry` into dist/ under the same path, and returns the path of the bundle. With another `checkout`, the file of this one
@@ -18,7 +21,7 @@ export async function bundleForNode(entry, checkout = root) {
     outfile,
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     format: 'esm',
     packages: 'external',
     sourcemap: 'inline',
@@ -39,6 +42,6 @@ export async function bundleForHost(entry) {
   const outfile = path.join(dist, entry.replace(/\.ts$/, '.cjs'));
   /** @type {import('esbuild').BuildOptions} */
   const options = { absWorkingDir: root, entryPoints: [entry], outfile, bundle: true, logLevel: 'warning' };
-  await build({ ...options, platform: 'node', target: 'node20', format: 'cjs', external: ['vscode'] });
+  await build({ ...options, platform: 'node', target: NODE_OF_VS_CODE, format: 'cjs', external: ['vscode'] });
   return outfile;
 }

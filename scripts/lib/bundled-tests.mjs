@@ -29,7 +29,7 @@ export async function bundleTests(files, folder, rewrite = (_file, text) => text
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     alias: testAliases,
     sourcemap: 'linked',

@@ -30,7 +30,7 @@ export async function bundleWithSimulator(entry, outfile, change) {
     outfile,
     bundle: true,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'error',
     plugins,
   });

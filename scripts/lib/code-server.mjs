@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { codeServerEntry, codeServerNode } from './code-server-install.mjs';
+import { codeServerEntry, codeServerNode, isOldestVscode } from './code-server-install.mjs';
 import { cleanEnv, mustRun } from './exec.mjs';
 import { isLean, leanServerFlags } from './lean-vscode.mjs';
 import { freePort } from './local-site.mjs';
@@ -99,7 +99,7 @@ async function startOn(listening, profile, { allowExtensionTests = false, starts
     ...['--bind-addr', `127.0.0.1:${listening}`],
     ...['--disable-telemetry', '--disable-update-check', '--disable-getting-started-override', '--ignore-last-opened'],
     ...(startsUntrusted ? [] : ['--disable-workspace-trust']),
-    ...(allowExtensionTests ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
+    ...(allowExtensionTests && !isOldestVscode ? ['--vscode-option', 'enable-smoke-test-driver'] : []),
     ...leanServerFlags(profile),
     ...flags,
   ];

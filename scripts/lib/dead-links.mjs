@@ -49,7 +49,7 @@ function filesOf(location) {
 /** npm splits a long path into the fields `prefix` and `name` of the header. */
 function untar(tar) {
   const files = new Map();
-  for (let at = 0; at < tar.length && tar[at] !== 0; ) {
+  for (let at = 0; at < tar.length && tar[at] !== 0;) {
     const field = (start, length) => tar.toString('utf8', at + start, at + start + length).split('\0')[0];
     const size = Number.parseInt(field(124, 12), 8);
     files.set(path.posix.join(field(345, 155), field(0, 100)), tar.subarray(at + TAR_BLOCK, at + TAR_BLOCK + size));

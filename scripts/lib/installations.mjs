@@ -78,7 +78,7 @@ async function installAndRun(folder, source, env) {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'package.json'), '{ "private": true }\n');
   await mustRun('npm', ['install', source], { cwd: folder, env });
-  expectFiles(path.join(folder, 'node_modules/kubelab'), ['LICENSE', ...NOTICES]);
+  expectFiles(path.join(folder, 'node_modules/kubelab'), ['LICENSE', 'CHANGELOG.md', ...NOTICES]);
   const { output } = await mustRun('npx', ['--no', 'kubelab', 'run', path.join(samples, 'my-app.yaml')], { cwd: folder, env });
   if (!/^trace hash: [0-9a-f]{16}$/m.test(output)) throw new Error(`kubelab run did not print a history:\n${output}`);
   if (!existsSync(path.join(folder, 'node_modules/kubelab/dist/serve/run.v8'))) throw new Error('kubelab run saved no compiled code');
@@ -161,7 +161,7 @@ async function checkExtension() {
       'computer/computers.cjs',
       'api/descriptions.json',
     ]);
-    expectFiles(extension, ['LICENSE.txt', ...NOTICES]);
+    expectFiles(extension, ['LICENSE.txt', 'changelog.md', ...NOTICES]);
   } finally {
     removeProfile(profile);
   }

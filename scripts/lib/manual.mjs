@@ -11,7 +11,6 @@ import { searchedSteps } from './searched-steps.mjs';
 const PAGE = /^docs\/((?:learn|teach|use|reference)\/[\w-]+)\.md$/;
 const CONTENTS = 'docs/README.md';
 const QUESTIONS = 'walkthroughs/manual-questions.yaml';
-const OLD_ADDRESSES = 'docs/old-addresses.yaml';
 const COMMENT_LINE = /^<!--.*-->$/gm;
 
 const readInRepository = (file) => readFileSync(path.join(root, file));
@@ -44,8 +43,8 @@ export function withTeaching(manual, answers = readAnswers()) {
 }
 
 /**
- * Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. It takes the functions of `sections.ts`, because Node 20 cannot
- * import TypeScript. `read` gets a path in the repository, and returns its bytes.
+ * Returns the `Manual` of lab-cluster/features/manual/manual-types.ts. It takes the functions of `sections.ts`, because Node doesn't
+ * import TypeScript below node_modules. `read` gets a path in the repository, and returns its bytes.
  */
 export function compileManual({ linksIn, replaceLinks }, read = readInRepository) {
   const pictures = {};
@@ -60,7 +59,7 @@ export function compileManual({ linksIn, replaceLinks }, read = readInRepository
     const file = `docs/${id}.md`;
     return { id, ...pageOf(textOf(file), file) };
   });
-  return { introduction: pageOf(top, CONTENTS).markdown, parts, pages, pictures, moved: parse(textOf(OLD_ADDRESSES)) ?? {} };
+  return { introduction: pageOf(top, CONTENTS).markdown, parts, pages, pictures };
 }
 
 /** Each line is a topic. Its title is bold, or the first cell of a row. Neighbours without a title are one topic. */

@@ -2,13 +2,15 @@
 import { repositoryFields } from './details-page.mjs';
 
 const COMMON = ['name', 'version', 'license', 'type'];
-const OF_EXTENSION = `displayName description publisher engines categories keywords icon main browser activationEvents contributes
+const OF_EXTENSION = `displayName description publisher categories keywords icon main browser activationEvents contributes
 capabilities`.split(/\s/);
 
 const pick = (manifest, names) => Object.fromEntries(names.map((name) => [name, manifest[name]]));
 
 export function extensionManifest(manifest, publicUrl) {
-  return { ...pick(manifest, [...COMMON, ...OF_EXTENSION]), ...repositoryFields(publicUrl) };
+  // VS Code brings its own Node.
+  const engines = { vscode: manifest.engines.vscode };
+  return { ...pick(manifest, [...COMMON, ...OF_EXTENSION]), engines, ...repositoryFields(publicUrl) };
 }
 
 export function commandManifest(manifest, publicUrl) {

@@ -13,7 +13,7 @@ export const QUICK_QUALITY = 3;
 /** @type {import('esbuild').BuildOptions} */
 const browser = { platform: 'browser', target: 'es2022', format: 'iife' };
 /** @type {import('esbuild').BuildOptions} */
-const forThisScript = { platform: 'node', target: 'node20', format: 'esm', packages: 'external', plugins: [] };
+const forThisScript = { platform: 'node', target: 'node26', format: 'esm', packages: 'external', plugins: [] };
 
 /** @type {{ entry: string, file: string, shipped: boolean, options: import('esbuild').BuildOptions }[]} */
 export const pageBundles = [

@@ -6,8 +6,8 @@ import { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { startTests } from '@vitest/runner';
 import { expect } from 'vitest';
+import { startTests } from 'vitest/internal/browser';
 import { FaultSwitch } from './switch.mjs';
 
 /**
@@ -93,7 +93,7 @@ async function runFile({ file, baseline, only }) {
   // Without timeouts there is no timer, so Node exits at once when a test waits for something that can never happen.
   const config = { root: order.bundle, setupFiles: [], sequence, maxConcurrency: 1, testTimeout: 0, hookTimeout: 0, tags: [] };
   await startTests([`${order.bundle}/${file}`], {
-    config: /** @type {import('@vitest/runner').VitestRunnerConfig} */ (/** @type {unknown} */ (config)),
+    config: /** @type {Parameters<typeof startTests>[1]['config']} */ (/** @type {unknown} */ (config)),
     importFile: async () => (await import(pathToFileURL(`${order.bundle}/loaders.mjs`).href)).default[file](),
     onBeforeRunTask(test) {
       if (only && !only.includes(test.id)) test.mode = 'skip';

@@ -56,12 +56,3 @@ export const PARTS = [
   part('course', '.ci/run', [], unit('slow', COURSE)),
   part('cases', '.ci/run', ['build'], unit('slow', [], COURSE)),
 ];
-
-/**
- * What `.ci/run` runs after `npm test`: its own parts, and the part of `test:all` whose turn it is.
- * @param {number} turn
- */
-export function partsOfCi(turn) {
-  const further = PARTS.filter(({ tier }) => tier === 'test:all');
-  return PARTS.filter((each) => each.tier === '.ci/run' || each === further[turn % further.length]);
-}

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readChoice, testFiles } from '../lib/test-files.mjs';
 import { readSource } from '../tidy/sources.ts';
-import { type Part, PARTS, partsOfCi } from './parts.mjs';
+import { type Part, PARTS } from './parts.mjs';
 
 const argumentsOf = (script: string, parts: readonly Part[]): readonly string[][] =>
   parts.filter(({ command }) => command.startsWith(script)).map(({ command }) => command.split(' ').slice(1));
@@ -25,11 +25,4 @@ test('each usual window of npm run tool -- e2e belongs to exactly one part', () 
   const usual = table.match(/(?<=^ {2})\w+(?=[:,])/gm) ?? [];
   const inParts = argumentsOf('e2e.mjs', PARTS).flatMap((words) => words.at(-1)?.split(',') ?? []);
   expect(inParts.toSorted()).toEqual(usual.toSorted());
-});
-
-test('each further part gets its turn in .ci/run, one at a time', () => {
-  const isFurther = ({ tier }: Part): boolean => tier === 'test:all';
-  const further = PARTS.filter(isFurther);
-  const turns = further.map((_, turn) => partsOfCi(further.length + turn).filter(isFurther));
-  expect(turns).toEqual(further.map((part) => [part]));
 });

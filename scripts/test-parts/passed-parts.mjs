@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import path from 'node:path';
 
 /** Returns undefined without Git, and in a copy that is not a repository. */
-export function askGit(checkout, ...words) {
+function askGit(checkout, ...words) {
   if (!existsSync(path.join(checkout, '.git'))) return undefined;
   const { status, stdout } = spawnSync('git', words, { cwd: checkout, encoding: 'utf8' });
   return status === 0 ? stdout.trim() : undefined;

@@ -1,15 +1,10 @@
 // Checks the lists of features that a release can have.
 import { expect, test } from 'vitest';
-import { CORRECTIONS } from '../../lab-cluster/api/shared/releases/generations.ts';
 import { minors } from '../../lab-cluster/api/shared/releases/minors/registry.ts';
 import { SIMULATED_GATES } from '../../lab-cluster/api/shared/releases/simulated-gates.ts';
 import { typescriptSources } from './sources.ts';
 
-const features: readonly string[] = [
-  ...SIMULATED_GATES,
-  ...Object.keys(CORRECTIONS),
-  ...minors.flatMap(({ changes }): readonly string[] => changes),
-];
+const features: readonly string[] = [...SIMULATED_GATES, ...minors.flatMap(({ changes }): readonly string[] => changes)];
 
 test('each feature is listed once', () => {
   expect(features.filter((name, index) => features.indexOf(name) !== index)).toEqual([]);

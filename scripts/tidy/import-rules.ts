@@ -5,6 +5,7 @@ export const LAYERS: readonly string[] = [
   'base',
   'unix',
   'api',
+  'migrations',
   'components',
   'clients',
   'pictures',
@@ -38,7 +39,7 @@ const component = (...more: readonly string[]): ImportRule => ({ ours: lab('base
 
 /** The layers that work without a cluster. The command and the extension use them directly. */
 const clientSide = ['clients', 'pictures', 'manifests'];
-const belowCluster = ['base', 'unix', 'api', 'components', ...clientSide, 'explain'];
+const belowCluster = ['base', 'unix', 'api', 'components', ...clientSide, 'explain', 'migrations'];
 const feature = (...more: readonly string[]): ImportRule => ({ ours: lab(...belowCluster, 'cluster', ...more), packages: pure });
 
 const belowHost = [...belowCluster, 'cluster', 'features', 'index.ts'];
@@ -86,8 +87,10 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   'lab-cluster/components/network': component('unix'),
   // The simulated internet serves the objects of an add-on as a manifest.
   'lab-cluster/components/network/downloads': component('unix', 'components/addons', 'components/network/generated'),
+  // The files of a database can be migrated only when its server starts.
   'lab-cluster/components/node': component(
     'unix',
+    'migrations/data-folders.ts',
     'components/operators',
     'components/control-plane/load-control-plane.ts',
     'components/etcd-api/load-etcd-api.ts',
@@ -145,10 +148,16 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     packages: ['yaml'],
   },
   'lab-cluster/manifests/validation/manifest-file.node.ts': { ours: lab('base/text', 'manifests/validation'), packages: ['node:*'] },
-  'lab-cluster/manifests/project': { ours: lab('base', 'api', 'components/node/images', ...clientSide), packages: ['yaml', 'ignore'] },
+  'lab-cluster/manifests/project': {
+    ours: lab('base', 'api', 'components/node/images', 'migrations', ...clientSide),
+    packages: ['yaml', 'ignore'],
+  },
   'lab-cluster/manifests/sources': { ours: lab('base', 'api', ...clientSide), packages: ['yaml'] },
   'lab-cluster/manifests/sources/git': { ours: lab('base/text', ...clientSide), packages: ['node:*'] },
   'lab-cluster/manifests/sources/disk-files.node.ts': { ours: lab(...clientSide), packages: ['node:*'] },
+
+  // Migrations are pure functions of plain data. The code that reads saved data calls them.
+  'lab-cluster/migrations': { ours: lab('base', 'unix', 'api'), packages: pure },
 
   'lab-cluster/cluster': { ours: lab(...belowCluster), packages: pure },
   // Explanations are pure functions of objects and spans. Of a component, they use the decisions with their words, and a few pure readers.
@@ -184,6 +193,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
       'clients/kubectl',
       'pictures',
       'explain/view-model/architecture',
+      'features/runner/result/result.ts',
       'manifests/project/delivery/delivery-types.ts',
     ),
     types: lab('components', 'explain', 'cluster', 'manifests/sources/application-files.ts'),
@@ -194,6 +204,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     'features/manual',
     'features/rehearsal/load-rehearsal.ts',
     'features/rehearsal/rehearsal-types.ts',
+    'features/runner/result/result.ts',
     'features/try/load-try.ts',
     'features/what-if/load-what-if.ts',
     'features/what-if/experiment.ts',
@@ -221,40 +232,71 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   // The host also runs in browsers, so only one of its folders knows Node.
   'lab-cluster/host': { ours: lab(...belowHost), except: lab('host/node'), packages: [] },
   // It knows no cluster, and gets its network from its caller.
-  'lab-cluster/host/downloads': { ours: lab('base/text'), types: lab('unix/download-types.ts'), packages: [] },
+  'lab-cluster/host/downloads': { ours: lab('base/text', 'migrations'), types: lab('unix/download-types.ts'), packages: [] },
   'lab-cluster/host/node': {
-    ours: lab('base', 'index.ts', 'host', 'manifests/sources/disk-files.node.ts', 'manifests/sources/git'),
+    ours: lab('base', 'migrations', 'index.ts', 'host', 'manifests/sources/disk-files.node.ts', 'manifests/sources/git'),
     packages: ['node:*', 'yaml'],
   },
-  'lab-cluster/host/node/grpc': { ours: lab('base', 'index.ts', 'host', 'components/etcd-api'), packages: ['node:*', '@grpc/grpc-js'] },
+  'lab-cluster/host/node/grpc': {
+    ours: lab('base', 'migrations', 'index.ts', 'host', 'components/etcd-api'),
+    packages: ['node:*', '@grpc/grpc-js'],
+  },
 
   // The command uses the host directly, without a worker.
   'lab-cluster/command': {
-    ours: lab('base', 'index.ts', 'host', ...clientSide, 'features/cluster-commands', 'features/manual', 'components/etcd-api'),
+    ours: lab(
+      'base',
+      'migrations',
+      'index.ts',
+      'host',
+      ...clientSide,
+      'features/runner/result/result.ts',
+      'features/cluster-commands',
+      'features/manual',
+      'components/etcd-api',
+    ),
     packages: ['node:*', 'yaml'],
   },
   // It reads the paths of a teacher.
   'lab-cluster/command/page': {
-    ours: lab('base', 'index.ts', 'host', ...clientSide, 'command', 'features/paths', 'features/manual'),
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/paths', 'features/manual'),
     packages: ['node:*'],
   },
   'lab-cluster/command/class': {
-    ours: lab('base', 'index.ts', 'host', ...clientSide, 'command', 'features/hand-in', 'features/paths'),
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/hand-in', 'features/paths'),
     packages: ['node:*', 'yaml'],
   },
   'lab-cluster/command/change': {
-    ours: lab('base', 'index.ts', 'host', ...clientSide, 'command', 'features/cluster-commands', 'features/change'),
+    ours: lab(
+      'base',
+      'migrations',
+      'index.ts',
+      'host',
+      ...clientSide,
+      'command',
+      'features/cluster-commands',
+      'features/change',
+      'features/runner/result/result.ts',
+    ),
     types: lab('features/rehearsal'),
     packages: ['node:*'],
   },
   // Its threads play the single runs of a rehearsal.
   'lab-cluster/command/rehearsal': {
-    ours: lab('base', 'index.ts', 'host', ...clientSide, 'command', 'features/rehearsal'),
+    ours: lab('base', 'migrations', 'index.ts', 'host', ...clientSide, 'command', 'features/rehearsal'),
     packages: ['node:*'],
   },
   // It reads the flags of kube-apiserver as a static pod does.
   'lab-cluster/command/envtest': {
-    ours: lab('base', 'index.ts', 'host', 'command', 'features/cluster-commands', 'components/control-plane/load-control-plane.ts'),
+    ours: lab(
+      'base',
+      'migrations',
+      'index.ts',
+      'host',
+      'command',
+      'features/cluster-commands',
+      'components/control-plane/load-control-plane.ts',
+    ),
     packages: ['node:*'],
   },
 
@@ -262,6 +304,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
     ours: [
       ...lab(
         'base/text',
+        'migrations',
         'index.ts',
         ...clientSide,
         'host/protocol.ts',
@@ -293,7 +336,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   },
   'extension/web-app': {
     ours: [
-      ...lab('base/text', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
+      ...lab('base/text', 'migrations', 'index.ts', 'host/browser/web-lock.ts', 'host/browser/indexed-database.ts', 'features/paths'),
       ...lab('host/stored/record-folder.ts', 'features/manual/manual-types.ts'),
       'extension',
       'webview/home/routes.ts',
@@ -333,6 +376,7 @@ export const importRules: Readonly<Record<string, ImportRule>> = {
   webview: {
     ours: lab(
       'pictures',
+      'migrations/window-layout.ts',
       'explain/judge/machinery.ts',
       ...['architecture', 'own-rows.ts', 'row-order.ts', 'etcd-words.ts', 'process-names.ts'].map((name) => `explain/view-model/${name}`),
       'features/paths',

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { importRules, type ImportRule, LAYERS } from './import-rules.ts';
 import { type Import, importsOf, listFiles, type Source, typescriptSources } from './sources.ts';
 
-const MAX_LAB_FOLDERS = 13;
+const MAX_LAB_FOLDERS = 14;
 
 const sources = typescriptSources();
 const product = sources.filter(({ file, isTest }) => !isTest && file.includes('/'));

@@ -112,6 +112,7 @@ const RULES: readonly Rule[] = [
     except: {
       'base/text/quoted-input.ts': 'it only hides a value in the error of a parser',
       'unix/openssl/command.ts': "openssl's long options have one dash, and end at the first operand.",
+      'unix/servers/redis/directives.ts': 'Redis has no flags. It turns each option into a line of its configuration file.',
       'unix/servers/option-values.ts': 'It looks up one option of a server, whose other options are not simulated and so are unknown.',
       'unix/shell/program.ts': "The shell's own options also begin with `+`, and `-c` takes the first operand instead of a value.",
       'unix/tools/gnu/ps.ts': 'ps mixes three styles, and its letters without a dash mean other things than those with one.',

@@ -1,7 +1,8 @@
 // Our sentences quote the user's names, paths and logs, and we reword them. So code only shows them, and decides from typed facts.
 import path from 'node:path';
-import { isObjectBindingPattern, type Node } from 'typescript/unstable/ast';
-import { API, type Project } from 'typescript/unstable/sync';
+import { isObjectBindingPattern, type Node } from 'typescript/ast';
+import { createFileSystemLayer } from 'typescript/fs';
+import { API, type Project } from 'typescript/sync';
 import { expect, test } from 'vitest';
 import { root, typescriptSources } from './sources.ts';
 import { type Search, TextFlow } from './text-flow.ts';
@@ -86,9 +87,12 @@ const FORMATTERS = [
   'lab-cluster/explain/request-flow/wording.ts shapeOf',
   'lab-cluster/explain/judge/words.ts asClause',
   'lab-cluster/explain/judge/words.ts lowerFirst',
-  'lab-cluster/explain/judge/hidden-secrets.ts hidingSecrets',
   'lab-cluster/explain/judge/hidden-secrets.ts withoutValuesOf',
-  'lab-cluster/explain/judge/hidden-secrets.ts hidingValuesOf',
+  'lab-cluster/explain/judge/report-filter.ts withoutSecrets',
+  'lab-cluster/base/text/quoted-input.ts withoutUnreadValues',
+  'lab-cluster/base/text/phrases.ts upperFirst',
+  'lab-cluster/features/change/run/file-effects.ts asOneSentence',
+  'lab-cluster/explain/boxes/workload/workload-box.ts asSentence',
   'lab-cluster/features/change/watch/words.ts shortened',
   'lab-cluster/features/change/report/markdown-text.ts markdownText',
   'lab-cluster/features/change/report/screen.ts piece',
@@ -147,14 +151,13 @@ test('no code searches, cuts or compares the sentences of answers, mistakes, dec
 function ofSentences(searches: readonly Search[], planted: string): readonly Search[] {
   const config = path.join(root, 'tsconfig.sentences.json');
   const files = [...new Set(searches.map(({ read }) => read.file))];
-  const inMemory = new Map([
+  const fileSystem = createFileSystemLayer([
     [config, JSON.stringify({ extends: './tsconfig.base.json', files })],
     [path.join(root, PLANTED), planted],
   ]);
-  const readFile = (file: string): string | undefined => inMemory.get(path.resolve(file));
-  const compiler = new API({ cwd: root, fs: { readFile } });
+  const compiler = new API({ cwd: root });
   try {
-    const projects = compiler.updateSnapshot({ openProjects: [config] }).getProjects();
+    const projects = compiler.createSnapshot({ openProjects: [config], fileSystem }).getProjects();
     const reads = new Set([...new Set(searches.map(({ read }) => read))].filter((read) => projects.some((each) => isSentence(each, read))));
     return searches.filter(({ read }) => reads.has(read));
   } finally {

@@ -2,7 +2,7 @@ title: Add probes to a slow application
 items: [ckad/probes, cka/self-healing]
 lesson: probes
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Switch an admission plugin on
 items: [ckad/access, cka/kubeadm]
 lesson: admission
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find out why a Deployment is rejected, and comply
 items: [ckad/access]
 lesson: admission
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Run an agent on every node
 items: [cka/self-healing, ckad/workloads]
 lesson: daemonsets
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

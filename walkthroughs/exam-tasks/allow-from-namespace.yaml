@@ -2,7 +2,7 @@ title: Admit certain pods of another namespace
 items: [cka/network-policies, ckad/network-policies]
 lesson: network-policy
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

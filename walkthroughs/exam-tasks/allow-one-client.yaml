@@ -2,7 +2,7 @@ title: Let only one application reach a database
 items: [cka/network-policies, ckad/network-policies]
 lesson: network-policy
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

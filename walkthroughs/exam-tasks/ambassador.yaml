@@ -2,7 +2,7 @@ title: Put a proxy in front of an application in the same pod
 items: [ckad/multi-container]
 lesson: sidecars
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

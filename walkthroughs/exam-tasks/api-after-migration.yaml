@@ -2,7 +2,7 @@ title: Bring a cluster back after a migration
 items: [cka/repair-components]
 lesson: etcd
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

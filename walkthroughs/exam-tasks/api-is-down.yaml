@@ -2,7 +2,7 @@ title: Bring the API server back after a change
 items: [cka/repair-components]
 lesson: stateless-components
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Let a group read across the cluster, and a user read one Secret
 items: [cka/rbac]
 lesson: rbac
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

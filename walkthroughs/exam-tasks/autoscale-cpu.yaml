@@ -9,7 +9,7 @@ values:
   percent: [50, 60, 70]
   most: 5..8
   window: [30, 60, 120]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> create deployment <app> --image=nginx:1.27

@@ -7,7 +7,7 @@ values:
   app: app
   replicas: 2..4
   memory: [200Mi, 300Mi, 400Mi]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> apply -f - <<'END'

@@ -2,7 +2,7 @@ title: Switch a Service from one version to the next
 items: [ckad/strategies]
 lesson: services
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Build an image and save it as an archive
 items: [ckad/images]
 lesson: images
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   app: app
   colour: colour

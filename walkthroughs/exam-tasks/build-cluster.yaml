@@ -4,7 +4,7 @@ lesson: kubeadm
 minutes: 15
 values:
   net: 200..243
-cluster: { kubernetes: latest, preset: bare, workers: 1 }
+cluster: { kubernetes: "1.37", preset: bare, workers: 1 }
 settle: 180s
 start: |
   for machine in control-plane node-1; do ssh $machine modprobe br_netfilter; done

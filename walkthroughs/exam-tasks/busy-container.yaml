@@ -8,7 +8,7 @@ values:
   other: app
   cpu: [100m, 200m, 250m]
   role: [{ busy: sync, idle: cache }, { busy: cache, idle: sync }]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> create deployment <other> --image=nginx:1.27

@@ -2,7 +2,7 @@ title: Send a share of the requests to a canary
 items: [ckad/strategies]
 lesson: services
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

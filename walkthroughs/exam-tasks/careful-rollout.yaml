@@ -2,7 +2,7 @@ title: Configure a rolling update without lost capacity
 items: [ckad/rollouts, cka/rollouts]
 lesson: deployments
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

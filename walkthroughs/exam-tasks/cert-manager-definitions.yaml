@@ -2,7 +2,7 @@ title: List the CRDs of cert-manager, and document a field
 items: [cka/operators, ckad/extensions]
 lesson: custom-resources
 minutes: 4
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   field:
     - { name: subject, purpose: names the organization of its owner, child: organizations }

@@ -2,7 +2,7 @@ title: Change an immutable ConfigMap, and let the pods use it
 items: [cka/configuration, ckad/configmaps]
 lesson: files-in-pods
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Render a chart whose CRDs are templates, without them
 items: [cka/helm-kustomize, ckad/helm]
 lesson: helm
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   release: colour

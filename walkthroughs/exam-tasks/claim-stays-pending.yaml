@@ -2,7 +2,7 @@ title: Start a pod that waits for its volume
 items: [cka/volume-settings, cka/claims]
 lesson: persistent-volumes
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

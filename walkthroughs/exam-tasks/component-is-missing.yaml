@@ -2,7 +2,7 @@ title: Bring back a component that has vanished
 items: [cka/repair-components]
 lesson: kubelet
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find out why a container restarts, and repair it
 items: [ckad/debugging, ckad/resources, cka/resource-usage]
 lesson: requests-and-limits
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find the failed part of a control plane
 items: [cka/repair-components]
 lesson: etcd
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

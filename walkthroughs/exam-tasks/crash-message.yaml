@@ -2,7 +2,7 @@ title: Read why a container crashes, and supply what it lacks
 items: [ckad/logs, cka/logs]
 lesson: debugging
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

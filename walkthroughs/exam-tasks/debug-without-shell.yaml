@@ -2,7 +2,7 @@ title: Look into a pod whose image has no shell
 items: [ckad/debugging]
 lesson: debugging
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Reserve a node for one team
 items: [cka/scheduling]
 lesson: affinity
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

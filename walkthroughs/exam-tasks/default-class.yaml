@@ -2,7 +2,7 @@ title: Create a StorageClass, and make it the default
 items: [cka/storage-classes]
 lesson: persistent-volumes
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Define a custom resource, and create one
 items: [cka/operators, ckad/extensions]
 lesson: custom-resources
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -5,7 +5,7 @@ minutes: 7
 values:
   node: [node-1, node-2]
   connections: [196608, 262144, 524288]
-cluster: { kubernetes: latest, preset: bare, workers: 2 }
+cluster: { kubernetes: "1.37", preset: bare, workers: 2 }
 start: |
   ssh <node> 'cd /opt && apt-get download cri-dockerd && mv cri-dockerd*.deb cri-dockerd.deb &&
     printf "br_netfilter\nnf_conntrack\n" > /etc/modules-load.d/containers.conf && modprobe -a br_netfilter nf_conntrack &&

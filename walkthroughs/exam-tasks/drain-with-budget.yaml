@@ -2,7 +2,7 @@ title: Empty a node without breaking a disruption budget
 items: [cka/lifecycle]
 lesson: node-failure
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

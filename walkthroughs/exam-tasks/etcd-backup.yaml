@@ -2,7 +2,7 @@ title: Back up etcd, and read its settings
 items: [cka/lifecycle]
 lesson: backup-and-restore
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   colour: colour
 text: |

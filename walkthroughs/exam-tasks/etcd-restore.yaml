@@ -2,7 +2,7 @@ title: Restore a cluster from a snapshot
 items: [cka/lifecycle]
 lesson: backup-and-restore
 minutes: 10
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find custom resources, and read their documentation
 items: [ckad/extensions, cka/operators]
 lesson: custom-resources
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

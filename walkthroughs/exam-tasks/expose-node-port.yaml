@@ -2,7 +2,7 @@ title: Publish a Deployment on a node port
 items: [cka/services, ckad/services]
 lesson: load-balancers
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Collect lines from the logs of several containers
 items: [cka/logs, ckad/logs]
 lesson: debugging
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

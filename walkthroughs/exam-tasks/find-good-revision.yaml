@@ -2,7 +2,7 @@ title: Find the last revision that worked, and return to it
 items: [ckad/rollouts]
 lesson: deployments
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

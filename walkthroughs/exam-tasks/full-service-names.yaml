@@ -2,7 +2,7 @@ title: Give an application the DNS names of its backends
 items: [cka/coredns, ckad/services]
 lesson: dns
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

@@ -8,7 +8,7 @@ values:
   colour: colour
   token: token
   size: [3Gi, 4Gi, 6Gi]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl apply -f - <<'END'

@@ -2,7 +2,7 @@ title: Find the pods that are evicted first, and protect one
 items: [ckad/resources, cka/resource-usage]
 lesson: requests-and-limits
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

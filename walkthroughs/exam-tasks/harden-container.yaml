@@ -2,7 +2,7 @@ title: Restrict a container with a security context
 items: [ckad/security]
 lesson: security-contexts
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

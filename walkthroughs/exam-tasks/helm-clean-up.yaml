@@ -2,7 +2,7 @@ title: Roll back one release, and remove another
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   first: namespace
   second: namespace

@@ -2,7 +2,7 @@ title: Install a chart with values
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   release: colour

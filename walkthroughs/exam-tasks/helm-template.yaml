@@ -2,7 +2,7 @@ title: Render a chart, and install it without its CRDs
 items: [cka/helm-kustomize, ckad/helm]
 lesson: helm
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   release: colour

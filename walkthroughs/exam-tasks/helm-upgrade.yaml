@@ -2,7 +2,7 @@ title: Upgrade a release, and keep its values
 items: [ckad/helm, cka/helm-kustomize]
 lesson: helm
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   release: colour

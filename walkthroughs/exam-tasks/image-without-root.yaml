@@ -2,7 +2,7 @@ title: Change an image, so that it runs without root
 items: [ckad/images, ckad/security]
 lesson: images
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

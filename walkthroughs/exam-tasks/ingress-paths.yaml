@@ -8,7 +8,7 @@ values:
   other: app
   colour: colour
   port: 8000..8999
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 install: [ingress-nginx.yaml]
 start: |
   kubectl create namespace <namespace>

@@ -7,7 +7,7 @@ values:
   app: app
   token: token
   port: 8000..8999
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 install: [ingress-nginx.yaml]
 start: |
   kubectl create namespace <namespace>

@@ -6,7 +6,7 @@ values:
   namespace: namespace
   app: app
   token: token
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 install: [ingress-nginx.yaml]
 start: |
   kubectl create namespace <namespace>

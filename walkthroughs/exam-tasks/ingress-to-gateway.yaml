@@ -9,7 +9,7 @@ values:
   token: token
   word: token
   port: 8000..8999
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 install: [gateway-api]
 start: |
   kubectl create namespace <namespace>

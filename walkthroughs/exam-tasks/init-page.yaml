@@ -2,7 +2,7 @@ title: Prepare a file in an init container
 items: [ckad/multi-container]
 lesson: sidecars
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Inspect and remove a container with crictl
 items: [cka/logs, cka/interfaces]
 lesson: kubelet
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Install the metrics server, and use it
 items: [cka/resource-usage]
 lesson: kubeadm
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

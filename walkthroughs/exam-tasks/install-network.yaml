@@ -6,7 +6,7 @@ values:
   namespace: namespace
   app: app
   other: app
-cluster: { kubernetes: latest, preset: bare, workers: 1 }
+cluster: { kubernetes: "1.37", preset: bare, workers: 1 }
 settle: 180s
 start: |
   for machine in control-plane node-1; do ssh $machine 'modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1'; done

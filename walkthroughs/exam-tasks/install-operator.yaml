@@ -2,7 +2,7 @@ title: Install an operator with Kustomize, and complete its rights
 items: [cka/operators, ckad/extensions]
 lesson: controller
 minutes: 9
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

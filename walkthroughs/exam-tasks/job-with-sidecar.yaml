@@ -2,7 +2,7 @@ title: Let a Job with a helper container complete
 items: [ckad/multi-container]
 lesson: sidecars
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -4,7 +4,7 @@ lesson: high-availability
 minutes: 12
 values:
   new: [control-plane-2, control-plane-3]
-cluster: { kubernetes: latest, preset: stacked, workers: 1 }
+cluster: { kubernetes: "1.37", preset: stacked, workers: 1 }
 settle: 180s
 start: |
   ssh <new> kubeadm reset -f

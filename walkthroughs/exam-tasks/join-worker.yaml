@@ -2,7 +2,7 @@ title: Add a worker to a cluster
 items: [cka/kubeadm]
 lesson: kubeadm
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   colour: colour
   word: token

@@ -6,7 +6,7 @@ values:
   namespace: namespace
   app: app
   size: [1Gi, 2Gi, 3Gi]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> apply -f - <<'END'

@@ -2,7 +2,7 @@ title: Patch all Deployments of a vendor, and use a mirror of their image
 items: [cka/helm-kustomize, ckad/kustomize]
 lesson: kustomize
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Turn a patch into a component, and share it
 items: [cka/helm-kustomize, ckad/kustomize]
 lesson: kustomize
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

@@ -2,7 +2,7 @@ title: Generate a ConfigMap, and patch one environment
 items: [ckad/kustomize, cka/helm-kustomize]
 lesson: kustomize
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

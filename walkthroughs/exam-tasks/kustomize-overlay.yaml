@@ -2,7 +2,7 @@ title: Write an overlay for a base
 items: [ckad/kustomize, cka/helm-kustomize]
 lesson: kustomize
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

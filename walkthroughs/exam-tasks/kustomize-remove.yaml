@@ -2,7 +2,7 @@ title: Remove an object and a field in an overlay
 items: [ckad/kustomize]
 lesson: kustomize
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

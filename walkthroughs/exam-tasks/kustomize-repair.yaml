@@ -2,7 +2,7 @@ title: Repair a kustomization that does not build
 items: [ckad/kustomize]
 lesson: kustomize
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

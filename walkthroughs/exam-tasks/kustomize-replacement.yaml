@@ -2,7 +2,7 @@ title: Keep a variable in step with a renamed Service
 items: [ckad/kustomize, cka/helm-kustomize]
 lesson: kustomize
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Generate a Secret with a fixed name from a file
 items: [ckad/kustomize, cka/helm-kustomize]
 lesson: kustomize
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

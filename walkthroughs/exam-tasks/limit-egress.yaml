@@ -2,7 +2,7 @@ title: Restrict where an application may connect
 items: [ckad/network-policies, cka/network-policies]
 lesson: network-policy
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

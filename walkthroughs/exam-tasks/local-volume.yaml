@@ -2,7 +2,7 @@ title: Use a disk of one node as a volume
 items: [cka/volume-settings, cka/storage-classes]
 lesson: persistent-volumes
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

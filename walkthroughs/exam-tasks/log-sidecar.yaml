@@ -2,7 +2,7 @@ title: Stream a log file with a sidecar
 items: [cka/logs, ckad/multi-container]
 lesson: sidecars
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

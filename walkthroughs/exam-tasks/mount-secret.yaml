@@ -2,7 +2,7 @@ title: Decode a Secret, copy it, and mount one key
 items: [ckad/secrets]
 lesson: files-in-pods
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

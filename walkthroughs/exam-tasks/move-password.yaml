@@ -2,7 +2,7 @@ title: Move a password into a Secret
 items: [ckad/secrets, cka/configuration]
 lesson: configmaps-and-secrets
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

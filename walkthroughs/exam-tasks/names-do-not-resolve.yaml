@@ -2,7 +2,7 @@ title: Repair the names of Services
 items: [cka/repair-network, cka/coredns]
 lesson: coredns
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find the address ranges of a cluster, and call a pod directly
 items: [cka/pod-network]
 lesson: pod-network
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

@@ -2,7 +2,7 @@ title: Find out why a new Service does not answer
 items: [cka/repair-network]
 lesson: pod-network
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

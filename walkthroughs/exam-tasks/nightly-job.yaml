@@ -2,7 +2,7 @@ title: Schedule a CronJob, and try it at once
 items: [ckad/workloads]
 lesson: jobs
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair a node after work on its machine
 items: [cka/repair-nodes]
 lesson: kubelet
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Bring a node back, so that it also survives a reboot
 items: [cka/repair-nodes]
 lesson: kubelet
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   node: [node-1, node-2]
 start: |

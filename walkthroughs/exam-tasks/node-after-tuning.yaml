@@ -2,7 +2,7 @@ title: Repair a node, and change its capacity
 items: [cka/repair-nodes]
 lesson: kubelet
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   node: [node-1, node-2]
   pods: 40..90

@@ -2,7 +2,7 @@ title: Find the runtime and the network plugin of a node
 items: [cka/interfaces]
 lesson: kubelet
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair a node whose services all run
 items: [cka/repair-nodes]
 lesson: kubelet
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   node: [node-1, node-2]
   wrong: [6444, 6553, 8443]

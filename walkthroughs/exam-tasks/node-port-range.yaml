@@ -2,7 +2,7 @@ title: Change a setting of the API server
 items: [cka/kubeadm]
 lesson: kubeadm
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

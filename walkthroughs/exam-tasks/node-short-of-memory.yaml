@@ -2,7 +2,7 @@ title: Repair a node after a colleague gave it more memory
 items: [cka/repair-nodes, cka/prepare-machines]
 lesson: kubelet
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   node: [node-1, node-2]
 start: |

@@ -2,7 +2,7 @@ title: Convert an Ingress and an autoscaler to current versions
 items: [ckad/deprecations]
 lesson: ingress
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

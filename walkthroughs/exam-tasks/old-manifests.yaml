@@ -2,7 +2,7 @@ title: Update manifests with removed API versions
 items: [ckad/deprecations]
 lesson: fast-kubectl
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

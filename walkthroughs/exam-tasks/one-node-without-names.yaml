@@ -2,7 +2,7 @@ title: Repair name lookups on one node
 items: [cka/repair-network, cka/coredns]
 lesson: kubelet
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -8,7 +8,7 @@ values:
   node: [node-1, node-2]
   peer: [node-1, node-2]
   disk: [ssd, nvme]
-cluster: { kubernetes: latest, preset: kubeadm, workers: 3 }
+cluster: { kubernetes: "1.37", preset: kubeadm, workers: 3 }
 start: |
   kubectl create namespace <namespace>
   kubectl label node node-3 <node> disk=<disk>

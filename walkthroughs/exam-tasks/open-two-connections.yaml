@@ -2,7 +2,7 @@ title: Allow two connections without changing a policy
 items: [ckad/network-policies, cka/repair-network]
 lesson: network-policy
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

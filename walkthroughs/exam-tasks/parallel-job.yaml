@@ -2,7 +2,7 @@ title: Run a Job several times in parallel
 items: [ckad/workloads]
 lesson: jobs
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Find out why two Deployments stay pending
 items: [cka/repair-nodes]
 lesson: node-failure
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair the API access of an application
 items: [ckad/service-accounts, cka/rbac]
 lesson: rbac
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Turn a single pod into a Deployment
 items: [ckad/workloads, cka/self-healing]
 lesson: requests-and-limits
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

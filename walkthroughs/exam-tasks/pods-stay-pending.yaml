@@ -2,7 +2,7 @@ title: Find out why new pods stay pending without an event
 items: [cka/repair-components]
 lesson: stateless-components
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -5,7 +5,7 @@ minutes: 6
 values:
   node: [node-1, node-2]
   connections: [131072, 262144, 524288]
-cluster: { kubernetes: latest, preset: bare, workers: 2 }
+cluster: { kubernetes: "1.37", preset: bare, workers: 2 }
 start: |
   ssh <node> systemctl disable kubelet
 text: |

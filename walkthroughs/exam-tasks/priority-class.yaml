@@ -2,7 +2,7 @@ title: Give a Deployment a priority just below the highest
 items: [cka/scheduling]
 lesson: priorities
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair the pull of a private image
 items: [cka/configuration, ckad/secrets]
 lesson: images
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Limit a namespace, and give its containers defaults
 items: [ckad/quotas, cka/scheduling]
 lesson: namespaces-and-quota
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

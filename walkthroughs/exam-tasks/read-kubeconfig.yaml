@@ -2,7 +2,7 @@ title: Read and extend a kubeconfig
 items: [cka/rbac, ckad/access]
 lesson: fast-kubectl
 minutes: 4
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

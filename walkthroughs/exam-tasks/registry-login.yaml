@@ -2,7 +2,7 @@ title: Give pods the login of a registry
 items: [ckad/secrets, ckad/service-accounts]
 lesson: images
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Take a worker out of a cluster
 items: [cka/lifecycle]
 lesson: kubeadm
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

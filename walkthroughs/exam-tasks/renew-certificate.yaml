@@ -2,7 +2,7 @@ title: Read the date of a certificate, and renew it
 items: [cka/lifecycle]
 lesson: users-and-certificates
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   certificate: [apiserver, apiserver-kubelet-client, apiserver-etcd-client]
 start: |

@@ -2,7 +2,7 @@ title: Repair a Dockerfile with two stages
 items: [ckad/images]
 lesson: images
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Enforce a Pod Security level, and meet it
 items: [ckad/security, cka/scheduling]
 lesson: admission
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Approve one certificate request, and deny another
 items: [cka/rbac]
 lesson: users-and-certificates
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   app: app
   person: person

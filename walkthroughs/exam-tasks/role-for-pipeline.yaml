@@ -2,7 +2,7 @@ title: Give a ServiceAccount rights in one namespace
 items: [cka/rbac, ckad/access]
 lesson: rbac
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

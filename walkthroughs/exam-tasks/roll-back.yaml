@@ -2,7 +2,7 @@ title: Roll a failed release back to a chosen revision
 items: [cka/rollouts, ckad/rollouts]
 lesson: deployments
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Update and scale a Deployment, and list its pods
 items: [cka/rollouts, ckad/rollouts]
 lesson: deployments
 minutes: 4
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

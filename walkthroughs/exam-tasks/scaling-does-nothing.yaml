@@ -2,7 +2,7 @@ title: Find out why a Deployment does not scale
 items: [cka/repair-components]
 lesson: stateless-components
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

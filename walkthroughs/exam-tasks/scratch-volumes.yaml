@@ -2,7 +2,7 @@ title: Give a pod a volume in memory, and facts about itself
 items: [ckad/volumes, cka/volume-settings]
 lesson: files-in-pods
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

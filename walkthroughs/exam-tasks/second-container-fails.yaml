@@ -2,7 +2,7 @@ title: Find out why the second container of a pod fails
 items: [cka/logs, ckad/debugging]
 lesson: debugging
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

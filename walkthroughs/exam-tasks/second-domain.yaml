@@ -2,7 +2,7 @@ title: Let CoreDNS answer for more names
 items: [cka/coredns]
 lesson: coredns
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

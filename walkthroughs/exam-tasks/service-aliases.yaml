@@ -2,7 +2,7 @@ title: Give a Service a name in another namespace
 items: [ckad/services, cka/services]
 lesson: dns
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   second: namespace

@@ -2,7 +2,7 @@ title: Repair two Services that do not answer
 items: [cka/repair-network, ckad/services]
 lesson: services
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

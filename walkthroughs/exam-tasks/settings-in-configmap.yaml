@@ -2,7 +2,7 @@ title: Pass settings as variables and as a file
 items: [ckad/configmaps, cka/configuration]
 lesson: files-in-pods
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

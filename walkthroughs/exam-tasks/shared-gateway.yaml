@@ -8,7 +8,7 @@ values:
   app: app
   colour: colour
   share: [{ old: 80, new: 20, ratio: 4 }, { old: 75, new: 25, ratio: 3 }, { old: 90, new: 10, ratio: 9 }]
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 install: [gateway-api]
 start: |
   kubectl create namespace <namespace>

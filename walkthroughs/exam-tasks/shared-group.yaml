@@ -2,7 +2,7 @@ title: Let two containers with different users share files
 items: [ckad/security, ckad/volumes]
 lesson: security-contexts
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

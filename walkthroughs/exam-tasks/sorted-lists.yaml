@@ -2,7 +2,7 @@ title: Write commands that list and sort objects
 items: [ckad/monitoring]
 lesson: fast-kubectl
 minutes: 5
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -7,7 +7,7 @@ values:
   app: app
   size: [1Gi, 2Gi, 3Gi]
   count: 2..3
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl -n <namespace> run client --image=busybox:1.36 -- sleep 86400

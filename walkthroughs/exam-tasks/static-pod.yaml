@@ -2,7 +2,7 @@ title: Run a static pod, and remove another
 items: [cka/kubeadm]
 lesson: kubelet
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Create a volume and a claim, and use them
 items: [cka/claims, ckad/volumes]
 lesson: persistent-volumes
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair a Deployment with several mistakes
 items: [ckad/debugging]
 lesson: debugging
 minutes: 8
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

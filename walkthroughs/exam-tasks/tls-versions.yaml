@@ -6,7 +6,7 @@ values:
   namespace: namespace
   app: app
   token: token
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=<app>.example -keyout tls.key -out tls.crt

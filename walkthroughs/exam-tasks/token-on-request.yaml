@@ -2,7 +2,7 @@ title: Mount a ServiceAccount's token only where it is needed
 items: [ckad/service-accounts]
 lesson: rbac
 minutes: 7
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

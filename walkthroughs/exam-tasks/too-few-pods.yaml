@@ -2,7 +2,7 @@ title: Find out why a Deployment has too few pods
 items: [ckad/quotas, ckad/resources]
 lesson: namespaces-and-quota
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -11,7 +11,7 @@ values:
   colour: colour
   shade: colour
   guest: app
-cluster: { kubernetes: latest, preset: managed, workers: 2 }
+cluster: { kubernetes: "1.37", preset: managed, workers: 2 }
 start: |
   kubectl create namespace <namespace>
   kubectl create namespace <second>

@@ -2,7 +2,7 @@ title: Repair two nodes that fail for different reasons
 items: [cka/repair-nodes, cka/interfaces]
 lesson: kubelet
 minutes: 9
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

@@ -2,7 +2,7 @@ title: Repair two unhealthy applications
 items: [ckad/probes, ckad/debugging]
 lesson: probes
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

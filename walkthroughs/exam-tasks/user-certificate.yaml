@@ -2,7 +2,7 @@ title: Give a new user a certificate and a context
 items: [cka/rbac, ckad/access]
 lesson: users-and-certificates
 minutes: 10
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   person: person

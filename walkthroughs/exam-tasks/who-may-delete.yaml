@@ -2,7 +2,7 @@ title: Find a user with too many rights, and reduce them
 items: [cka/rbac, ckad/access]
 lesson: rbac
 minutes: 6
-cluster: { kubernetes: latest }
+cluster: { kubernetes: "1.37" }
 values:
   namespace: namespace
   app: app

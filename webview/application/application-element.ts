@@ -1,6 +1,6 @@
 // The Application picture with its tools and its foot. It arranges and paints the diagram, and turns clicks and keys into actions.
 import { html, nothing } from 'lit';
-import { customElement, property, query, state as stateProperty } from 'lit/decorators.js';
+import { customElement, property, query } from 'lit/decorators.js';
 import { describeDiagram } from '../../lab-cluster/pictures/describe.ts';
 import type { Box } from '../../lab-cluster/pictures/layout-types.ts';
 import { FOOT_HEIGHT } from '../../lab-cluster/pictures/legend/assumed-foot.ts';
@@ -43,7 +43,6 @@ export class ApplicationElement extends ViewElement {
   @property({ type: Number }) themeVersion = 0;
   @query('.paper') private readonly paper!: HTMLElement | null;
   @query('kl-picture-tools') private readonly tools!: PictureTools | null;
-  @stateProperty() private fits = 0;
 
   readonly #layer = new PartLayer();
   readonly #described = memo((...[diagram, traffic, hidesCauses]: [Scene['diagram'], Scene['traffic'], boolean | undefined]) =>
@@ -62,7 +61,7 @@ export class ApplicationElement extends ViewElement {
   readonly fit = (): void => {
     drawerOf(this.conductor).forget();
     this.conductor.setDrawing({ level: 'fit', zoom: 1 });
-    this.fits++;
+    this.requestUpdate();
   };
 
   protected override render() {

@@ -7,6 +7,7 @@ const sentence = (page, text) => page.locator('.card-sentence').filter({ hasText
 // The diagram follows the cluster at its own pace, so the states wait for it.
 /** @type {({ name: string, do?: string[] } & Record<string, unknown>)[]} */
 const states = [
+  { name: 'result-question', do: ['folder~shop-folder.yaml@question', 'skip~60000', 'wait~2000'], report: 'result' },
   { name: 'result-mistake', do: ['folder~shop-folder.yaml@mistake', 'skip~90000', 'wait~2000'], report: 'result' },
   { name: 'result-healthy', do: ['folder~shop-folder.yaml', 'skip~60000', 'wait~2000'], report: 'result' },
   { name: 'result-explained', report: 'result', open: true },
@@ -27,15 +28,15 @@ const states = [
       await button(page, 'Back').click();
       await sentence(page, 'got through');
       await button(page, 'Back').click();
-      await sentence(page, 'Looking good');
+      await sentence(page, 'We found no mistakes');
       await page.locator('g[data-part][data-object="services/default/web"]').click();
       await sentence(page, 'Service web');
       await button(page, 'Back').click();
-      await sentence(page, 'Looking good');
+      await sentence(page, 'We found no mistakes');
       await button(page, 'Back').click();
       await sentence(page, 'All 3 workloads');
       await button(page, 'Result of k8s/').click();
-      await sentence(page, 'Looking good');
+      await sentence(page, 'We found no mistakes');
     },
   },
   {
@@ -43,7 +44,7 @@ const states = [
     do: ['folder~shop-folder.yaml@policy', 'skip~30000', 'wait~2000'],
     report: 'result',
     async use(page) {
-      await sentence(page, 'one warning needs a look');
+      await sentence(page, 'One open question needs your answer');
       await page.locator('.paper [data-problem]').first().waitFor();
       assert.equal(await page.locator('.report-part', { hasText: 'NetworkPolicy db' }).count(), 1);
     },

@@ -35,9 +35,11 @@ export function withNames(text: string, names: NameForm = 'whole'): unknown {
   return pieces.map((piece, index) => (index % 2 === 1 ? html`<span class="monospace">${code(piece)}</span>` : piece));
 }
 
-/** Names between two asterisks are bold. */
+/** Names between two asterisks are bold. Three stand for the value of a Secret. */
 export function marked(text: string): unknown {
-  return text.split('**').map((piece, index) => (index % 2 === 1 ? html`<b>${shortNamesIn(piece)}</b>` : withNames(piece, 'short')));
+  return text
+    .split(/(?<!\*)\*\*(?!\*)/)
+    .map((piece, index) => (index % 2 === 1 ? html`<b>${shortNamesIn(piece)}</b>` : withNames(piece, 'short')));
 }
 
 /** A step in the words of its component. */

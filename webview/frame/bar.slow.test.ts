@@ -1,5 +1,5 @@
 // Tests the bar: the places of its marks, dragging, its keys, the steps of an action, and the ways out of the past.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scalingFlow } from '../dev/written-flows.ts';
 import { button, click, draw, enter, find, fire, openBrowser, press, texts, values } from '../testing/browser.ts';
@@ -12,10 +12,10 @@ import { stepTrack } from './step-track.ts';
 
 const open = (answers: Answers = {}) => openView(withPicture(the.smallScene, the.nodeOff), { width: 700, height: 400, answers });
 
-test('marks never overlap or leave the track, and a drag to the right never goes back in time', () => {
+test('marks never overlap or leave the track, and a drag to the right never goes back in time', async () => {
   const labels = fc.array(fc.string({ minLength: 1, maxLength: 40 }), { minLength: 1, maxLength: 30 });
   const timeline = { fromUs: 0, toUs: 300, revisions: Array.from({ length: 100 }, (_, revision) => ({ revision, timeUs: revision * 3 })) };
-  fc.assert(
+  await fc.assert(
     fc.property(labels, fc.nat(3), fc.integer({ min: 200, max: 1500 }), (names, due, width) => {
       const all = names.map(
         (name, at): Mark => ({ kind: at < names.length - due ? 'action' : 'due', timeUs: at * 10, labels: [name, name.slice(0, 8)] }),

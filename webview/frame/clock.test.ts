@@ -23,3 +23,11 @@ test.each([
 ])('the present of a cluster with %j is %j', (lab, words) => {
   expect(clockWords({ kind: 'now' }, labState({ paused: false, speed: 1, ...lab }))).toEqual(words);
 });
+
+test.each([
+  [5, 'Replay'],
+  [15, 'Repeated'],
+])('ten seconds after a repetition has ended, the moment %i seconds back is called %s', (seconds, name) => {
+  const lab = labState({ timeUs: 30e6, past: { timeline: 1, bookmarks: [], repeatedUntilUs: 20e6 } });
+  expect(clockWords({ kind: 'replay', agoUs: seconds * 1e6 }, lab)[0]).toBe(name);
+});

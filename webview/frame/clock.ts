@@ -18,7 +18,7 @@ export function clockChip(clock: Clock, lab: Lab): TemplateResult {
 export function clockWords(clock: Clock, lab: Lab): readonly [name: string, detail?: string] {
   switch (clock.kind) {
     case 'replay':
-      return ['Replay', clock.of ?? agoText(clock.agoUs)];
+      return [isRepeated(clock, lab) ? 'Repeated' : 'Replay', clock.of ?? agoText(clock.agoUs)];
     case 'copy':
       return ['A copy'];
     case 'files':
@@ -28,6 +28,13 @@ export function clockWords(clock: Clock, lab: Lab): readonly [name: string, deta
       if (lab.paused) return ['Now', 'paused'];
       return lab.speed === 1 ? ['Now'] : ['Now', speedText(lab.speed)];
   }
+}
+
+/** Whether the picture shows a history that did not replay exactly when it was opened. */
+function isRepeated(clock: Clock, lab: Lab): boolean {
+  const untilUs = lab?.past?.repeatedUntilUs;
+  if (untilUs === undefined || clock.kind !== 'replay' || clock.of !== undefined) return false;
+  return (lab?.timeUs ?? 0) - clock.agoUs <= untilUs;
 }
 
 /** It counts the cluster's time, in whole units. */
@@ -52,6 +59,8 @@ function tooltipOf(clock: Clock, lab: Lab): string {
   if (clock.kind === 'replay' && clock.of !== undefined)
     return 'This is what happened in the check’s own cluster, with the waiting shortened.';
   if (lab?.phase !== 'running') return 'No cluster is running.';
+  if (isRepeated(clock, lab))
+    return 'This version of kubelab repeated the saved commands, so times and events may differ from the original.';
   if (clock.kind === 'replay') return `This is the cluster at ${minutes(lab.timeUs - clock.agoUs)} on its own clock.`;
   const version = lab.kubernetes === undefined ? '' : ` ${lab.kubernetes.detail}`;
   return `The cluster's clock is at ${minutes(lab.timeUs)}, and etcd at revision ${count(lab.revision)}.${version}`;

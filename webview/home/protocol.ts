@@ -24,6 +24,8 @@ export interface HomeState {
   readonly leftCluster?: LeftCluster;
   readonly handIn?: HandInState;
   readonly teach?: ClassState;
+  /** The projects folder, while it has a backup of the progress that another installation wrote. */
+  readonly backupFolder?: string;
   /** A problem, which stands above the page. */
   readonly notice?: string;
 }
@@ -53,6 +55,7 @@ export type FromHome =
   /** Shows the page with the rules and the seed of a new mock exam. */
   | { readonly type: 'exam'; readonly exam: ExamName }
   | { readonly type: 'continueExam' | 'exportProgress' | 'importProgress' }
+  | { readonly type: 'backup'; readonly choice: 'restore' | 'decline' }
   /** `question` has the time and the round of the new answer. */
   | { readonly type: 'answerAgain'; readonly recordId: string; readonly question: MissedQuestion }
   | { readonly type: 'search'; readonly query: string }

@@ -1,12 +1,12 @@
 // Turns the Markdown of a lesson into HTML. Lessons of a workspace are untrusted, so it allows no HTML, no images and only web links.
-import MarkdownIt from 'markdown-it';
+import MarkdownIt, { type Env } from 'markdown-it';
 
 const parser = new MarkdownIt({ html: false }).disable('image');
 const { escapeHtml } = parser.utils;
 
 const COPY_WITH_PUNCTUATION = /<button class="copy"(?:(?!<\/button>).)*<\/button>[.,:;)]+/g;
 
-interface BlockOptions {
+interface BlockOptions extends Env {
   readonly canRun: boolean;
   readonly waitsForAnswer?: boolean;
   /** Each span of code is a button with the class `copy`. */
@@ -15,7 +15,8 @@ interface BlockOptions {
 
 parser.validateLink = (url) => /^https?:\/\//i.test(url);
 
-parser.renderer.rules['fence'] = (tokens, index, _options, { canRun, waitsForAnswer = false }: BlockOptions) => {
+parser.renderer.rules['fence'] = (tokens, index, _options, env) => {
+  const { canRun, waitsForAnswer = false } = env as BlockOptions;
   const { content = '', info = '' } = tokens[index] ?? {};
   const code = escapeHtml(content.trimEnd());
   const isCommand = info.trim() === 'sh';
@@ -24,7 +25,8 @@ parser.renderer.rules['fence'] = (tokens, index, _options, { canRun, waitsForAns
   return `<div class="block"><pre><code>${linesHtml(content)}</code></pre>${button}</div>\n`;
 };
 
-parser.renderer.rules['code_inline'] = (tokens, index, _options, { canCopy = false }: Partial<BlockOptions>) => {
+parser.renderer.rules['code_inline'] = (tokens, index, _options, env) => {
+  const { canCopy = false } = env as Partial<BlockOptions>;
   const code = `<code>${codeHtml(tokens[index]?.content ?? '')}</code>`;
   return canCopy ? `<button class="copy" title="Copy">${code}</button>` : code;
 };

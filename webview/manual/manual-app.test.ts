@@ -16,18 +16,3 @@ test('shows a place that the host has already named before it sent the pages', (
   expect(root.querySelector('h1')?.textContent).toBe('Keys');
   expect(send).toHaveBeenLastCalledWith({ type: 'title', title: 'Keys', place: 'use/keys' });
 });
-
-test('an old address opens the page that has its topic now', () => {
-  openBrowser();
-  vi.stubGlobal('scrollY', 0);
-  const root = document.createElement('div');
-  const app = new ManualApp(root, vi.fn());
-  const pages = [{ id: 'use/keys', title: 'Keys', markdown: 'Text' }];
-  app.receive({
-    type: 'manual',
-    manual: { introduction: '', parts: [], pictures: {}, pages, moved: { 'use/ports': 'use/keys' } },
-    host: 'web',
-  });
-  app.receive({ type: 'show', place: 'use/ports#users' });
-  expect(root.querySelector('h1')?.textContent).toBe('Keys');
-});

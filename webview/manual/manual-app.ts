@@ -2,7 +2,7 @@
 import './styles.ts';
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { ANSWERS_WAIT, currentPlace, type Hit, type ManualPage, withoutTeaching } from '../../lab-cluster/features/manual/manual-types.ts';
+import { ANSWERS_WAIT, type Hit, type ManualPage, withoutTeaching } from '../../lab-cluster/features/manual/manual-types.ts';
 import { hashOf, type Route } from '../home/routes.ts';
 import { icon } from '../theme/icons.ts';
 import { answerPart } from './answer-part.ts';
@@ -53,10 +53,9 @@ export class ManualApp {
   }
 
   /** A browser does not say that Back or Forward was pressed, so a neighbour in the trail counts as that. */
-  #showForHost(address: string): void {
+  #showForHost(place: string): void {
     // The host names the place again when it sends the pages.
     if (this.#start === undefined) return;
-    const place = currentPlace(this.#start.manual, address);
     const isWeb = this.#start.host === 'web';
     if (isWeb && place === this.#trail.current?.place) return;
     const step = isWeb ? ([-1, 1] as const).find((each) => this.#trail.neighbour(each) === place) : undefined;

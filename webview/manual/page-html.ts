@@ -5,7 +5,7 @@ import javascript from 'highlight.js/lib/languages/javascript';
 import json from 'highlight.js/lib/languages/json';
 import shell from 'highlight.js/lib/languages/shell';
 import yaml from 'highlight.js/lib/languages/yaml';
-import MarkdownIt from 'markdown-it';
+import MarkdownIt, { type Env, type RendererRule, type Token } from 'markdown-it';
 import type { Manual, ManualPage } from '../../lab-cluster/features/manual/manual-types.ts';
 import { plainText, sectionsOf } from '../../lab-cluster/features/manual/sections.ts';
 
@@ -15,7 +15,7 @@ export interface Surroundings {
   readonly href: (place: string) => string;
 }
 
-interface Rendering extends Surroundings {
+interface Rendering extends Surroundings, Env {
   readonly id: string;
   /** Those of the headings that are still to come. */
   readonly anchors: string[];
@@ -45,27 +45,32 @@ export function pageHtml(page: ManualPage, surroundings: Surroundings): string {
   } satisfies Rendering);
 }
 
-rules['heading_open'] = (tokens, index, _options, { anchors, id, href }: Rendering) => {
+/** The parser hands each rule what `pageHtml` has passed, but without its type. */
+function rule(render: (tokens: Token[], index: number, rendering: Rendering) => string): RendererRule {
+  return (tokens, index, _options, env) => render(tokens, index, env as Rendering);
+}
+
+rules['heading_open'] = rule((tokens, index, { anchors, id, href }) => {
   const anchor = anchors.shift() ?? '';
   const place = `${id}#${anchor}`;
   return `<${tokens[index]?.tag} id="${anchor}" tabindex="-1"><a href="${escapeHtml(href(place))}" data-place="${place}">`;
-};
+});
 rules['heading_close'] = (tokens, index) => `</a></${tokens[index]?.tag}>\n`;
 
-rules['link_open'] = (tokens, index, _options, { href }: Rendering) => {
-  const target = tokens[index]?.attrGet('href') ?? '';
+rules['link_open'] = rule((tokens, index, { href }) => {
+  const target = String(tokens[index]?.attrGet('href') ?? '');
   if (/^https?:/.test(target)) return `<a class="external" href="${escapeHtml(target)}">`;
   return `<a href="${escapeHtml(href(target))}" data-place="${escapeHtml(target)}">`;
-};
+});
 
 // The size reserves the room, so that a heading stays in place while the pictures above it arrive.
-rules['image'] = (tokens, index, _options, { pictures }: Rendering) => {
-  const name = tokens[index]?.attrGet('src') ?? '';
+rules['image'] = rule((tokens, index, { pictures }) => {
+  const name = String(tokens[index]?.attrGet('src') ?? '');
   const size = pictures[name];
   if (size === undefined) return '';
   const text = escapeHtml(plainText(tokens[index]?.content ?? ''));
   return `<button class="picture" title="Enlarge"><img data-picture="${escapeHtml(name)}" alt="${text}" width="${size.width}" height="${size.height}"></button>`;
-};
+});
 
 rules['fence'] = (tokens, index) => {
   const { content = '', info: language = '' } = tokens[index] ?? {};
@@ -85,23 +90,22 @@ rules['code_inline'] = (tokens, index) => {
 // A cell of a table has no other way to break a line.
 rules['text'] = (tokens, index) => (tokens[index]?.content ?? '').split('<br>').map(escapeHtml).join('<br>');
 
-rules['table_open'] = (tokens, index, _options, rendering: Rendering) => {
+rules['table_open'] = rule((tokens, index, rendering) => {
   const head = tokens.slice(
     index,
     tokens.findIndex(({ type }, at) => at > index && type === 'thead_close'),
   );
   rendering.columns = head.flatMap(({ type, content }) => (type === 'inline' ? [plainText(content)] : []));
   return `<div class="table${rendering.columns.length > 2 ? ' is-wide' : ''}" tabindex="0"><table>`;
-};
+});
 rules['table_close'] = () => '</table></div>\n';
 
 // A row that begins with a name, such as that of a warning, has an address too.
-rules['tr_open'] = (tokens, index, _options, rendering: Rendering) => {
+rules['tr_open'] = rule((tokens, index, rendering) => {
   rendering.cell = 0;
   const name = /^`([\w.-]+)`$/.exec(tokens[index + 2]?.content ?? '')?.[1];
   return name === undefined ? '<tr>' : `<tr data-name="${name}">`;
-};
+});
 rules['th_open'] = (tokens, index) => (tokens[index + 1]?.content === '' ? '<td>' : '<th>');
 rules['th_close'] = (tokens, index) => (tokens[index - 1]?.content === '' ? '</td>' : '</th>');
-rules['td_open'] = (_tokens, _index, _options, rendering: Rendering) =>
-  `<td data-column="${escapeHtml(rendering.columns[rendering.cell++] ?? '')}">`;
+rules['td_open'] = rule((_tokens, _index, rendering) => `<td data-column="${escapeHtml(rendering.columns[rendering.cell++] ?? '')}">`);

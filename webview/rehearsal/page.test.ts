@@ -43,7 +43,7 @@ async function show(page: Partial<ReportPage>): Promise<readonly FromRehearsalPa
 test.each<[Partial<ReportPage>, string]>([
   [{}, 'Passed'],
   [{ state: 'stale' }, 'Out of date'],
-  [{ outcome: 'not-judged', notJudged: [remark] }, 'Not judged'],
+  [{ outcome: 'not-judged', notJudged: [remark] }, 'Open questions'],
   [
     { outcome: 'failed', state: 'repaired', findings: [{ ...finding, repair: { ...finding.repair, state: 'applied' } }] },
     '1 repair applied',
@@ -99,7 +99,7 @@ test('groups the effects of an upgrade, each as text with its line and its repla
 test.each([
   ['passed', 'changed', '.passed', 'Passed'],
   ['passed', 'may-fail', '.risky', 'Passed, with effects to review'],
-  ['not-judged', 'may-fail', '.risky', 'Not judged, with effects to review'],
+  ['not-judged', 'may-fail', '.risky', 'Open questions, with effects to review'],
 ] as const)('words the outcome %s of an upgrade with an effect of the kind %s', async (outcome, kind, tone, title) => {
   const effect = { id: 0, kind, text: '', advice: '', fails: false, isAccepted: false, environment: undefined, place: undefined };
   await show({

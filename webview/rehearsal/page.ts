@@ -69,7 +69,7 @@ function verdictOf(page: RehearsalPage): Verdict {
       text: `No findings under the assumptions below${ignored.length > 0 ? `, apart from ${ignored.length} that you ignore` : ''}.`,
     },
     failed: { title: counted(findings.length, 'finding'), text: 'A finding says what can happen, not how often.' },
-    'not-judged': { title: 'Not judged', text: 'The rehearsal cannot judge all of this application, so it has not passed.' },
+    'not-judged': { title: 'Open questions', text: 'The application passes only when they are answered.' },
   };
   return { tone: outcome, mark: MARKS[outcome], ...words[outcome] };
 }
@@ -85,7 +85,7 @@ function changeVerdict({ outcome, findings }: ReportPage, change: ShownChange): 
   const words = {
     passed: { title: 'Passed', text: `${applied} under the assumptions below.` },
     failed: { title: harms.join(' and '), text: `${applied}.` },
-    'not-judged': { title: 'Not judged', text: `${applied} on the parts that the rehearsal can judge.` },
+    'not-judged': { title: 'Open questions', text: `${applied} on the parts that the rehearsal can judge.` },
   }[outcome];
   const review = effects.some(needsReview) ? ', with effects to review' : '';
   if (outcome !== 'failed' && (review !== '' || notRun.length > 0))
@@ -142,7 +142,7 @@ function reportBody(page: ReportPage, send: Send): TemplateResult {
     ${page.findings.map((finding) => findingCard(finding, page, send))}
     ${section(
       'warning',
-      'Not judged',
+      'Open questions',
       page.notJudged.map((remark) => remarkRow(remark, send)),
     )}
     ${section(

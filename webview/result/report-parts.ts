@@ -5,7 +5,7 @@ import { addStyles } from '../theme/styles.ts';
 
 /** Names are between two asterisks, and values between backticks. Everything stays text. */
 export function rich(text: string): unknown {
-  return text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).map((piece, index) => {
+  return text.split(/(`[^`]+`|(?<!\*)\*\*[^*]+\*\*(?!\*))/).map((piece, index) => {
     if (index % 2 === 0) return piece;
     return piece.startsWith('`') ? html`<code>${piece.slice(1, -1)}</code>` : html`<b>${piece.slice(2, -2)}</b>`;
   });

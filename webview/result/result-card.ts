@@ -1,4 +1,4 @@
-// What the card lists below a result's sentence, always in this order: address, mistakes, warnings, needs, and what we assume.
+// What the card lists below a result's sentence, always in this order: address, mistakes, questions, warnings, needs, and what we assume.
 import { html, nothing, type TemplateResult } from 'lit';
 import { listed, upperFirst } from '../../lab-cluster/base/text/phrases.ts';
 import type { LineEdit, ProjectResult, ResultAddress, ResultFinding } from '../../lab-cluster/pictures/result-types.ts';
@@ -36,12 +36,12 @@ export function resultBody({ state, isOutdated, isDeleted, command }: FolderResu
   if (state.type === 'untried') return html`${again}<p class="report-lead report-quiet">${prose(state.reason)}</p>${otherParts(context)}`;
   const { result } = state;
   const { findings } = result;
-  const hasMistake = findings[0]?.type === 'mistake';
+  const isSettled = findings.every(({ type }) => type === 'warning');
   const findingsOf = (isWanted: (type: ResultFinding['type']) => boolean) =>
     findings.map((finding, index) => (isWanted(finding.type) ? findingPart(finding, index, isOutdated, context.conductor) : nothing));
   const isShort = !context.isTall && findings.length + context.others.length > 0;
   const same = html`<p><code>${command}</code> runs the same check in a terminal.</p>`;
-  return html`${again}${addressRows(result.addresses, !hasMistake && !isOutdated, context)}
+  return html`${again}${addressRows(result.addresses, isSettled && !isOutdated, context)}
     ${findingsOf((type) => type === 'mistake')}${otherParts(context)}${findingsOf((type) => type !== 'mistake')}
     ${needsPart(result, isShort)}${assumedPart(result)}${isShort || isOutdated ? nothing : reportPart('terminal', same, 'quiet')}`;
 }
@@ -65,19 +65,23 @@ function addressRows([main, ...rest]: readonly ResultAddress[], isMain: boolean,
 }
 
 function findingPart(finding: ResultFinding, index: number, isOutdated: boolean, conductor: Conductor): TemplateResult {
-  const { type, text, advice, places, fix } = finding;
+  const { type, text, advice, places, fix, need } = finding;
   const colon = text.indexOf(': ');
   const [heading, rest] = colon > 0 && colon <= MAX_HEADING ? [text.slice(0, colon), text.slice(colon + 2)] : ['', text];
   const showLine = (place: number) => () => conductor.actOnResult({ do: 'showLine', finding: index, place });
   const links = places.map(({ file, line }, place) => lineLink(`${file}:${line}`, showLine(place)));
-  const isFirstMistake = index === 0 && type === 'mistake' && !isOutdated;
+  const isFirst = index === 0 && type !== 'warning' && !isOutdated;
   const repair = (): unknown => {
     if (fix !== undefined && !isOutdated) {
-      const button = reportButton('Fix and apply', isFirstMistake, () => conductor.actOnResult({ do: 'fix', finding: index }));
+      const button = reportButton('Fix and apply', isFirst, () => conductor.actOnResult({ do: 'fix', finding: index }));
       return html`<div class="report-box"><p>${prose(fix.title)}${changedLines(fix)}</p>${button}</div>`;
     }
-    if (!isFirstMistake || places.length === 0) return advice === '' ? nothing : html`<p>${prose(advice)}</p>`;
-    const todo = prose(advice || 'Correct the line, and apply the folder again');
+    if (need !== undefined && !isOutdated) {
+      const button = reportButton('My cluster has it', isFirst, () => conductor.actOnResult({ do: 'confirm', finding: index }));
+      return html`<div class="report-box"><p>${prose(advice)}</p>${button}</div>`;
+    }
+    if (!isFirst || places.length === 0) return advice === '' ? nothing : html`<p>${prose(advice)}</p>`;
+    const todo = prose(advice || `${type === 'mistake' ? 'Correct' : 'Check'} the line, and apply the folder again`);
     return html`<div class="report-box"><p>${todo}</p>${reportButton('Go to line', true, showLine(0))}</div>`;
   };
   const cause = html`<p>${prose(

@@ -10,6 +10,7 @@ import { smallScene, walkOf } from '../testing/pictures.ts';
 const entrance = { object: 'ingresses/shop/web', label: 'shop.example/', detail: 'web', canOpen: true, request: { path: '/' } };
 const healthy: ProjectResult = {
   outcome: 'passed',
+  title: 'The wiring holds',
   workloads: { up: 1, all: 1, names: [] },
   addresses: [{ entrance, text: 'http://shop.example/', note: '', isBroken: false }],
   findings: [],
@@ -28,6 +29,7 @@ const mistake: ResultFinding = {
   objects: [{ kind: 'Service', namespace: 'shop', name: 'web' }],
 };
 const fix = { title: 'Correct the selector', path: '/app/web.yaml', line: 7, before: ['    app: wbe'], after: ['    app: web'] };
+const question: ResultFinding = { ...mistake, type: 'limit', need: { key: 'Secret/shop/db', root: '/app' } };
 const problem: ProblemRow = {
   object: 'services/shop/web',
   title: 'Service web',
@@ -56,7 +58,7 @@ const blueButtons = () => texts('.card .primary');
 
 test('without findings, Open has the blue button, and the card names the retired controller and the assumed image', async () => {
   const view = await open(folderWith({}));
-  expect([sentence(), blueButtons()]).toEqual(['Looking good! We found no mistakes.', ['Open']]);
+  expect([sentence(), blueButtons()]).toEqual(['The wiring holds. We found no mistakes.', ['Open']]);
   expect(texts('.report-body').join()).toMatch(/must provide.*ingress-nginx was retired.*can’t run shop\/web:1/s);
   await click(button('Open'));
   expect(view.sent()).toEqual([{ type: 'enter', command: 'openApp', object: entrance.object, entrance }]);
@@ -69,20 +71,28 @@ test.each([
   ['no certain fix', mistake, 'Go to line', { do: 'showLine', finding: 0, place: 0 }],
 ])('a mistake with %s has the blue button, and appears once although the cluster has it too', async (_, finding, label, action) => {
   const view = await open(folderWith({ outcome: 'failed', findings: [finding] }), { problems: [problem] });
-  expect([sentence(), blueButtons()]).toEqual(['We found one mistake.', [label]]);
+  expect([sentence(), blueButtons()]).toEqual(['Broken: we found one mistake.', [label]]);
   expect(texts('.report-part:is(.mistake,.live)')).toEqual([expect.stringContaining('app=<b>wbe</b>')]);
   await click(button(label));
   expect(view.sent()).toEqual([{ type: 'resultAction', action }]);
 });
 
 test.each<[string, Partial<ProjectResult>, readonly ProblemRow[], string]>([
-  ['one warning', { findings: [{ ...mistake, type: 'warning' }] }, [problem], 'Your app starts, but one warning needs a look.'],
+  ['one warning', { findings: [{ ...mistake, type: 'warning' }] }, [problem], 'The wiring holds, but one warning needs a look.'],
   ['a problem that only the cluster has', {}, [problem], 'Something in your cluster isn’t working right now.'],
-  ['a failure that cannot be judged', { outcome: 'not-judged' }, [], 'We can’t tell whether your app works.'],
-  ['two mistakes', { findings: [mistake, mistake] }, [], 'We found 2 mistakes.'],
+  ['two questions', { outcome: 'not-judged', findings: [question, question] }, [], '2 open questions need your answer.'],
+  ['two mistakes', { findings: [mistake, mistake] }, [], 'Broken: we found 2 mistakes.'],
 ])('with %s, the sentence does not say that all is well', async (_, part, problems, expected) => {
   await open(folderWith(part), { problems });
   expect(sentence()).toBe(expected);
+});
+
+test('a question about a need has the blue button "My cluster has it"', async () => {
+  const view = await open(folderWith({ outcome: 'not-judged', findings: [question] }));
+  expect(sentence()).toBe('One open question needs your answer.');
+  expect(blueButtons()).toEqual(['My cluster has it']);
+  await click(button('My cluster has it'));
+  expect(view.sent()).toEqual([{ type: 'resultAction', action: { do: 'confirm', finding: 0 } }]);
 });
 
 test('after an edit it offers Apply again, and no longer the fix', async () => {
@@ -103,20 +113,20 @@ test('Back leads from a selection to the result, and the resting card leads ther
   await pass(100);
   expect(texts('.trail .crumb')).toEqual(['Application', 'Folder k8s']);
   await click(button('Back'));
-  expect(sentence()).toContain('Looking good');
+  expect(sentence()).toContain('We found no mistakes');
   await click(button('Back'));
   await click(button('Result of k8s/'));
-  expect(sentence()).toContain('Looking good');
+  expect(sentence()).toContain('We found no mistakes');
 });
 
 test('a page that is loaded again returns to the result', async () => {
   await open(folderWith({}), {}, { saved: { showsResult: true } });
-  expect(sentence()).toContain('Looking good');
+  expect(sentence()).toContain('We found no mistakes');
 });
 
 test.each([
   [true, 'Your request got through to a pod of web, on port 3000.'],
-  [false, 'Looking good! We found no mistakes.'],
+  [false, 'The wiring holds. We found no mistakes.'],
 ])('a page that is loaded again shows the known route only if it did before: %s', async (showsKnown, expected) => {
   const view = await open(folderWith({}), {}, { saved: { showsResult: true, showsKnown } });
   const route = { workload: 'web', image: 'shop/web:1', port: 3000, hops: [], databases: [] };

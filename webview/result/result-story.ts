@@ -28,24 +28,29 @@ export function resultStory({ state, isOutdated, isDeleted }: FolderResult, othe
   const { result } = state;
   const count = (wanted: ResultFinding['type']): number => result.findings.filter(({ type }) => type === wanted).length;
   const doubt = (sentence: string): Story => story('waiting', { icon: 'warning' }, sentence);
-  if (count('mistake') > 0) return story('bad', { icon: 'broken' }, mistakeSentence(count('mistake'), result));
+  if (count('mistake') > 0) return story('bad', { icon: 'broken' }, `Broken: ${mistakeClause(count('mistake'), result)}.`);
   if (others.length > 0) return story('bad', { icon: 'broken' }, 'Something in your cluster isn’t working right now.');
   if (result.workloads.all === 0) return story('plain', { icon: 'file' }, 'Your files are applied, but they have no workload to run.');
-  if (result.outcome !== 'passed') return doubt('We can’t tell whether your app works.');
+  if (result.outcome !== 'passed') return doubt(questionSentence(count('limit')));
   const warnings = count('warning') === 1 ? 'one warning needs' : `${count('warning')} warnings need`;
-  if (count('warning') > 0)
-    return doubt(`${result.workloads.up > 0 ? 'Your app starts' : 'Your files are applied'}, but ${warnings} a look.`);
-  if (result.workloads.up === 0) return story('plain', { icon: 'clock' }, 'We found no mistakes, but nothing has run yet.');
-  return story('ok', { icon: 'check' }, 'Looking good! We found no mistakes.');
+  // A result that an earlier release has saved has no title.
+  const { title = 'The wiring holds' } = result;
+  if (count('warning') > 0) return doubt(`${title}, but ${warnings} a look.`);
+  if (result.workloads.up === 0) return story('plain', { icon: 'clock' }, `${title}, but nothing has run yet.`);
+  return story('ok', { icon: 'check' }, `${title}. We found no mistakes.`);
 }
 
-function mistakeSentence(count: number, { addresses }: ProjectResult): string {
-  if (count > 1) return `We found ${counted(count, 'mistake')}.`;
+function questionSentence(count: number): string {
+  return count === 1 ? 'One open question needs your answer.' : `${count} open questions need your answer.`;
+}
+
+function mistakeClause(count: number, { addresses }: ProjectResult): string {
+  if (count > 1) return `we found ${counted(count, 'mistake')}`;
   const [broken, second] = addresses.filter(({ isBroken }) => isBroken);
-  if (broken === undefined) return 'We found one mistake.';
+  if (broken === undefined) return 'we found one mistake';
   const { path = '/' } = broken.entrance.request;
-  if (addresses.every(({ isBroken }) => isBroken)) return 'One mistake keeps your app from working.';
-  return second === undefined && path !== '/' ? `One mistake keeps ${path} from working.` : 'One mistake breaks a part of your app.';
+  if (addresses.every(({ isBroken }) => isBroken)) return 'one mistake keeps your app from working';
+  return second === undefined && path !== '/' ? `one mistake keeps ${path} from working` : 'one mistake stops a part of your app';
 }
 
 function story(tone: Story['tone'], sign: Story['sign'], sentence: string): Story {

@@ -240,10 +240,10 @@ describe('the history', () => {
     ]);
   });
 
-  test('undo does nothing without a request, and a fork does nothing in the live cluster', async () => {
+  test('undo says what to do if there is no request, and a fork does nothing in the live cluster', async () => {
     const view = await withoutRequest();
     await after(view, view.conductor.undo, view.conductor.forkHere);
-    expect([view.asked(), view.state.problem]).toEqual([[], '']);
+    expect([view.asked(), view.state.problem]).toEqual([[], expect.stringContaining('Rewind Time')]);
   });
 
   test('a fork and a bookmark say where the cluster continues, and what keeps the other timeline', async () => {

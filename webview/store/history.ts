@@ -12,13 +12,14 @@ export interface History {
   readonly takeLab: (state: LabState) => void;
 }
 
+const NOTHING_TO_UNDO = 'You haven’t changed anything since the cluster started. To go back before a reload, run “Kubelab: Rewind Time”.';
+
 /** Goes back to the instant before the last request or action of a user. */
 export async function undo({ store, host, takeLab }: History): Promise<void> {
   const [newest] = await host.call('episodes', { limit: 1 });
-  if (newest !== undefined) {
-    takeLab(await host.call('rewind', { timeUs: Math.max(0, newest.startUs - 1) }));
-    store.dispatch({ do: 'announce', text: `Undone: ${newest.title}` });
-  }
+  if (newest === undefined) throw new Error(NOTHING_TO_UNDO);
+  takeLab(await host.call('rewind', { timeUs: Math.max(0, newest.startUs - 1) }));
+  store.dispatch({ do: 'announce', text: `Undone: ${newest.title}` });
 }
 
 /** Continues from the instant on screen. */

@@ -1,4 +1,5 @@
 // Saves what the user chose and looked at, so that it is the same after the page was hidden or reloaded. The cluster is not saved.
+import { migrateComponentName } from '../../lab-cluster/migrations/window-layout.ts';
 import type { Analogy, SpanId } from '../../lab-cluster/index.ts';
 import { analogies } from '../lesson/protocol.ts';
 import type { Scene, Subject } from '../subjects/registry.ts';
@@ -95,9 +96,7 @@ function subjectOf({ selection }: SavedView, scene: Scene | undefined): Subject 
     return { kind: 'object', object: selection.object, scene: behind };
   }
   if (selection?.kind === 'component' && typeof selection.component === 'string') {
-    // Earlier versions had a part `more` for all controllers.
-    const component = selection.component === 'more' ? 'kube-controller-manager' : selection.component;
-    return { kind: 'component', component, scene: behind };
+    return { kind: 'component', component: migrateComponentName(selection.component), scene: behind };
   }
   return scene;
 }

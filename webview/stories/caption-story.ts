@@ -36,7 +36,7 @@ export function insideOffer(box: BoxAddress | undefined, label = ACTION_NAMES.lo
 function withLead(story: Story, lead: NonNullable<Caption['lead']>): Story {
   const { sign, sentence } = story;
   const title = 'step' in sign && sign.from < sign.step ? `Steps ${sign.from}–${sign.step}` : 'This step';
-  const value = [sentence.replace(/\*\*|`/g, '')];
+  const value = [sentence.replace(/(?<!\*)\*\*(?!\*)|`/g, '')];
   const own = story.evidence && 'cells' in story.evidence ? story.evidence.cells : [];
   return {
     ...story,

@@ -6,7 +6,7 @@ export const exportProgress = defineCommand({
   id: 'kubelab.exportProgress',
   title: 'Export Course Progress',
   palette: false,
-  picker: { name: 'lessons', hint: 'for another computer or your teacher' },
+  picker: { name: 'lessons', hint: 'for another computer' },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@1' }],
-  run: (app, file) => app.course.load().progress.exportFile(file instanceof vscode.Uri ? file : undefined),
+  run: (app, file) => app.course.load().homework.transfer.exportFile(file instanceof vscode.Uri ? file : undefined),
 });

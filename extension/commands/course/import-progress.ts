@@ -9,5 +9,5 @@ export const importProgress = defineCommand({
   palette: false,
   picker: { name: 'lessons', hint: 'from an exported file', when: (app) => !hasLesson(app) },
   menus: [{ menu: 'view/title', when: 'view == kubelab.lessons', group: '1_learner@2' }],
-  run: (app, file) => app.course.load().progress.importFile(file instanceof vscode.Uri ? file : undefined),
+  run: (app, file) => app.course.load().homework.transfer.importFile(file instanceof vscode.Uri ? file : undefined),
 });

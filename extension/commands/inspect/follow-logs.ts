@@ -1,24 +1,19 @@
 // Opens a terminal that shows the log of a container, or those of all pods of a workload or Service.
 import { ACTION_NAMES } from '../../../lab-cluster/base/text/object-actions.ts';
-import { startLog } from '../../pods/log.ts';
-import { defineTerminalCommand } from './terminal-command.ts';
 import { shellLine } from '../../../lab-cluster/base/text/shell-word.ts';
 import { showKubectl } from '../../kube/kubectl-line.ts';
 import { podSelector } from '../../pods/container-ref.ts';
-import { startMergedLogs } from '../../pods/merged-logs.ts';
-import { PodTerminal } from '../../pods/pod-terminal.ts';
-import { vscode } from '../../vscode.ts';
 import { defineCommand } from '../command.ts';
 import { refOfArgument } from '../targets.ts';
+import { defineTerminalCommand } from './terminal-command.ts';
 
 const ofOnePod = defineTerminalCommand({
   id: 'kubelab.followLogs',
   title: ACTION_NAMES.followLogs,
   icon: 'output',
   withInit: true,
-  start: startLog,
-  prefix: 'Logs: ',
   kubectl: { verb: 'logs -f', end: '' },
+  open: (app, container) => app.logTerminals.open({ container }),
 });
 
 export const followLogs = defineCommand({
@@ -29,7 +24,6 @@ export const followLogs = defineCommand({
     if (!(await app.ensureCluster())) return;
     const pods = shellLine(['-l', await podSelector(app.api, ref), '-n', ref.namespace ?? app.namespace]);
     showKubectl(app, `kubectl logs -f ${pods} --all-containers --prefix --max-log-requests=20`);
-    const pty = new PodTerminal({ lab: app.lab, api: app.api, ref }, startMergedLogs);
-    vscode.window.createTerminal({ name: `Logs: ${ref.name}`, pty, iconPath: new vscode.ThemeIcon('output') }).show();
+    app.logTerminals.open({ ref });
   },
 });

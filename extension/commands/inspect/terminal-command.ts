@@ -1,24 +1,21 @@
 // Defines the commands that open a terminal for a container: its shell and its log.
-import { vscode } from '../../vscode.ts';
+import type { App } from '../../app.ts';
 import type { ContainerRef } from '../../pods/container-ref.ts';
-import { PodTerminal, type StartContent } from '../../pods/pod-terminal.ts';
 import { type Command, defineCommand } from '../command.ts';
 import { containerTarget } from './container-target.ts';
 import { showKubectl } from '../../kube/kubectl-line.ts';
 
 interface TerminalCommand extends Pick<Command, 'id' | 'title' | 'keywords'> {
-  /** The name of a theme icon, which the terminal has too. */
+  /** The name of a theme icon. */
   readonly icon: string;
   /** Whether init containers are offered that may have ended. */
   readonly withInit: boolean;
-  /** What the terminal shows. */
-  readonly start: StartContent;
-  readonly prefix: string;
+  readonly open: (app: App, container: ContainerRef) => void;
   /** The same in kubectl, without the pod and the container. */
   readonly kubectl: { readonly verb: string; readonly end: string };
 }
 
-export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, ...described }: TerminalCommand): Command {
+export function defineTerminalCommand({ icon, withInit, open, kubectl, ...described }: TerminalCommand): Command {
   const { title } = described;
   return defineCommand({
     ...described,
@@ -29,12 +26,7 @@ export function defineTerminalCommand({ icon, withInit, start, prefix, kubectl, 
       const container = await containerTarget(app, argument, { title, withInit });
       if (container === undefined) return;
       showKubectl(app, `kubectl ${kubectl.verb} ${container.pod} -c ${container.container} -n ${container.namespace}${kubectl.end}`);
-      const pty = new PodTerminal({ lab: app.lab, api: app.api, container, hasShell: kubectl.verb.startsWith('exec') }, start);
-      vscode.window.createTerminal({ name: `${prefix}${nameOf(container)}`, pty, iconPath: new vscode.ThemeIcon(icon) }).show();
+      open(app, container);
     },
   });
-}
-
-function nameOf({ pod, container }: ContainerRef): string {
-  return pod === container ? pod : `${pod} (${container})`;
 }

@@ -124,10 +124,11 @@ test('a command that is in no palette, picker or menu has a CodeLens, a row or a
   expect(lost?.filter((id) => !/\.(?:fork|restore|applySample)$/.test(id))).toEqual([]);
 });
 
-test('every released id is registered, and takes its arguments without a picker', () =>
+test('every id in the manual is registered, and takes its arguments without a picker', () =>
   withUser({}, async (user) => {
-    const released = read('testdata/released-ids.txt').trim().split(/\s+/);
-    expect(user.app.commands.map(({ id }) => id)).toEqual(expect.arrayContaining(released));
+    const documented = [...read('../../../docs/reference/editor-commands.md').matchAll(/<br>`(kubelab\.\w+)`/g)].map(([, id]) => id);
+    expect(documented.length).toBeGreaterThan(100);
+    expect(user.app.commands.map(({ id }) => id)).toEqual(expect.arrayContaining(documented));
     // An `enablement` would also disable the user's key bindings.
     expect(new Set(contributes.commands.map(({ enablement }) => enablement))).toEqual(new Set([undefined, 'isWorkspaceTrusted']));
     await user.runs('speed', 10);

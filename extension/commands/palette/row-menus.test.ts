@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { type ObjectState, objectActionsIn } from '../../../lab-cluster/base/text/object-actions.ts';
 import { contributes } from '../../../package.json';
 import { holds } from '../../web-app/commands/when-clause.ts';
-import { idsOf } from './row-menus.ts';
 
 function labelsIn(menu: readonly { command?: string; when: string; group: string }[], viewItem: string): readonly string[] {
   const keys: Readonly<Record<string, string>> = { view: 'kubelab.explorer', viewItem };
@@ -21,11 +20,4 @@ test.each(ROWS.split(' '))('a row of %s has the actions of the list, in its orde
   const { usual, rare } = objectActionsIn({ plural, state, hasPorts: true, hidesCauses: false });
   expect(labelsIn(contributes.menus['view/item/context'], `object.${row}`)).toEqual(usual.map(({ label }) => label));
   expect(labelsIn(contributes.menus['kubelab.moreActions'], `object.${row}`)).toEqual(rare.map(({ label }) => label));
-});
-
-test('the ids with an underscore, which earlier releases had, still work', () => {
-  const names = `addLoad applyFault cordon delete describe drain editObject followLogs forwardPort lookInside openApp openService openShell
-    openYaml removeWorker restartWorkload revealSecret scale sendPacket sendPacketFrom sendTraffic showEvents showHistory stopTraffic
-    switchMachine uncordon undoRollout useNamespace why`.split(/\s+/);
-  expect(names.filter((name) => !idsOf(`kubelab.${name}`).includes(`_kubelab.${name}`))).toEqual([]);
 });

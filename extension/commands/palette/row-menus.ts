@@ -13,11 +13,6 @@ export function menusOf({ id, menus = [] }: Pick<Command<never>, 'id' | 'menus'>
   return [...menus, ...(places.get(id) ?? [])];
 }
 
-/** Up to release 0.31, the tree's menus called an action by its id with an underscore in front. Users may have bound keys to those. */
-export function idsOf(id: string): readonly string[] {
-  return places.has(id) ? [id, `_${id}`] : [id];
-}
-
 function placesOf({ usual, rare, only, unless }: ObjectAction, group: string): readonly MenuPlace[] {
   const state = [only && `viewItem =~ /_${only}$/`, unless && `viewItem =~ /^(?!.*_${unless}$)/`].filter((each) => each !== undefined);
   const place = (menu: string, pattern: string): MenuPlace => {

@@ -20,6 +20,11 @@ export function projectData({ files, ...project }: ExportedProject): object {
   return { ...project, files: Object.fromEntries([...files].map(([path, bytes]) => [path, base64Of(bytes)])) };
 }
 
+/** Says why no computer may import this file. */
+export function importProblem(path: string, text: string): string | undefined {
+  return path.split('/').flatMap((each) => nameProblem(each, 'linux') ?? [])[0] ?? contentProblem(path, text);
+}
+
 /** Returns the project, or what is wrong with it. The file may be a stranger's, and its names become real paths on `platform`. */
 export function readProject(data: unknown, platform: string): ImportedProject | string {
   if (!isMap(data)) return ' must be a map';
@@ -36,7 +41,7 @@ export function readProject(data: unknown, platform: string): ImportedProject | 
     const field = `.files[${JSON.stringify(path)}]`;
     if (typeof encoded !== 'string' || !isBase64(encoded)) return `${field} must be in Base64`;
     const text = latinOfBase64(encoded);
-    const problem = path.split('/').flatMap((each) => nameProblem(each, 'linux') ?? [])[0] ?? contentProblem(path, text);
+    const problem = importProblem(path, text);
     if (problem !== undefined) return `${field} is not allowed: ${problem}`;
     if (platform === 'linux' || check(path, text) === undefined) content.set(path, toByteArray(text));
     else skipped.push(path);

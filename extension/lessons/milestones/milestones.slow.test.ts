@@ -66,7 +66,7 @@ test('the learner’s files pass, go on to the next milestone and its cluster, a
 
     await opens(user, 'hand-in/lesson/reach');
     const { handIn } = await onHome(user, { type: 'ready' });
-    expect(handIn?.summary?.files).toEqual(['.env', 'k8s/mine.yaml', 'service.yaml']);
+    expect(handIn?.summary?.files).toEqual({ paths: ['k8s/mine.yaml', 'service.yaml'], hidden: [], inImages: [], leftOut: ['.env'] });
     await onHome(user.answers(user.uri('work').fsPath), { type: 'saveHandIn', name: 'Ann' });
     const grade = async (text: string) =>
       (await onHome(user, { type: 'teach', action: 'add', given: { file: String(text.length), text } })).teach?.rows.at(-1)?.grade;

@@ -2,7 +2,9 @@
 import { host } from '#host';
 import { decodeText } from '../../../lab-cluster/base/text/file-text.ts';
 import { posix } from '../../../lab-cluster/base/text/slash-paths.ts';
+import { isHidden } from '../../../lab-cluster/features/hand-in/privacy/read-files.ts';
 import type { Lesson, LessonFolder } from '../../../lab-cluster/index.ts';
+import type { ProjectName } from '../../host/host-types.ts';
 import { isLeftOut } from '../../terminal/file-names.ts';
 import { PathCheck } from '../../terminal/real-folder.ts';
 import { vscode } from '../../vscode.ts';
@@ -10,7 +12,7 @@ import { folderNames, LearnerFiles } from '../learner-files.ts';
 import { closeMissingFiles, reloadFiles, saveFiles } from '../open-files.ts';
 import type { ExportedProject } from './exported-project.ts';
 import { notesText, type ProjectNotes, readNotes, type Stage } from './project-notes.ts';
-import { NOTES_SUFFIX, placeOf, presentPlaceOf, type ProjectName } from './project-place.ts';
+import { NOTES_SUFFIX, placeOf, presentPlaceOf } from './project-place.ts';
 
 type FolderBytes = ReadonlyMap<string, Uint8Array>;
 
@@ -124,7 +126,8 @@ export class ProjectFolder {
   /** An import only adds. If the folder has other work, the imported files become a copy that the learner can restore. */
   async import({ files, begun, passed }: ExportedProject): Promise<'in the folder' | 'as a copy'> {
     const [notes, present] = [await this.notes(), await this.bytes()];
-    if (files.size === 0 || isSameContent(present, files)) return 'in the folder';
+    if (files.size === 0 || isExportOf(present, files)) return 'in the folder';
+    if (holdsWork(present, notes) && (await this.#hasCopyOf(files))) return 'as a copy';
     const id = await this.#addCopy(files, 'you exported your progress', { begun, passed });
     if (holdsWork(present, notes)) return 'as a copy';
     await this.restore(id);
@@ -137,6 +140,11 @@ export class ProjectFolder {
     if (!holdsWork(content, notes)) return false;
     await this.#addCopy(content, before, notes);
     return true;
+  }
+
+  async #hasCopyOf(exported: FolderBytes): Promise<boolean> {
+    for (const { id } of (await this.notes()).copies) if (isExportOf(await bytesIn(this.#copyFolder(id)), exported)) return true;
+    return false;
   }
 
   async #addCopy(content: FolderBytes, before: string, { begun, passed }: Stage): Promise<number> {
@@ -182,7 +190,8 @@ function sortedByPath(texts: LessonFolder): readonly (readonly [path: string, te
   return Object.entries(texts).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-function projectName(id: string, name: string): ProjectName {
+/** `id`: that of a milestone. */
+export function projectName(id: string, name: string): ProjectName {
   return folderNames(`projects/${posix.dirname(id)}/${name}`);
 }
 
@@ -217,12 +226,13 @@ function holdsWork(content: FolderBytes, { given }: ProjectNotes): boolean {
   return content.size > 0 && (content.size > Object.keys(texts).length || fingerprintOf(texts) !== given);
 }
 
-function isSameContent(a: FolderBytes, b: FolderBytes): boolean {
-  const isInBoth = ([path, bytes]: readonly [string, Uint8Array]): boolean => {
-    const other = b.get(path);
-    return other?.length === bytes.length && other.every((byte, index) => byte === bytes[index]);
+/** An export may lack hidden files. */
+function isExportOf(folder: FolderBytes, exported: FolderBytes): boolean {
+  const isInFolder = ([path, bytes]: readonly [string, Uint8Array]): boolean => {
+    const own = folder.get(path);
+    return own?.length === bytes.length && own.every((byte, index) => byte === bytes[index]);
   };
-  return a.size === b.size && [...a].every(isInBoth);
+  return [...exported].every(isInFolder) && [...folder.keys()].every((path) => exported.has(path) || isHidden(path));
 }
 
 function textsOf(content: FolderBytes): LessonFolder {

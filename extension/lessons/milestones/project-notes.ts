@@ -18,7 +18,6 @@ export interface ProjectNotes extends Stage {
 }
 
 export const NO_NOTES: ProjectNotes = { begun: 0, passed: 0, given: '', copies: [] };
-/** Release 0.27.0 wrote this format without its number. */
 const FORMAT = 1;
 
 export function notesText(notes: ProjectNotes): string {
@@ -28,7 +27,7 @@ export function notesText(notes: ProjectNotes): string {
 /** Damaged fields count as missing, and then every file counts as the learner's work. Throws an error for a later format. */
 export function readNotes(data: unknown): ProjectNotes {
   if (!isMap(data)) return NO_NOTES;
-  const { format = FORMAT, given, copies, isOwnWork } = data;
+  const { format, given, copies, isOwnWork } = data;
   if (typeof format === 'number' && format > FORMAT)
     throw new Error(`Your project’s notes have format ${format}, and this version reads up to format ${FORMAT}. Update Kubelab to go on.`);
   const { begun, passed } = isStage(data) ? data : NO_NOTES;

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunningPage } from '../../../webview/lesson/protocol.ts';
-import { readProgressFile } from '../../home/progress-file.ts';
+import { readProgressFile } from '../transfer/progress-file.ts';
 import { smallCourse } from '../../test/small-course.ts';
 import { siteText, smallProject } from '../../test/small-project.ts';
 import { presses } from '../../test/stand-in/lesson-page.ts';
@@ -16,7 +16,7 @@ import { ProjectFolder } from './project-folder.ts';
 import { importProject } from './project-transfer.ts';
 
 const options = { course: { ...smallCourse, ...smallProject }, hasCluster: false };
-const sample = path.join(import.meta.dirname, '../../../lab-cluster/testing/testdata/saved-by-0.27.0/project-folder.json');
+const sample = path.join(import.meta.dirname, '../../../lab-cluster/migrations/testdata/saved-by-0.27.0/project-folder.json');
 const NOTES = 'projects/.kubelab/40e370b1-site/site.project.json';
 const read = (user: User, name: string): string => readFileSync(user.installation.path(name), 'utf8');
 
@@ -74,6 +74,8 @@ test('a project that cannot move stays usable, and travels in the progress file,
     expect(user.transcript).toContain('Your project could not be moved to ~/projects');
     expect(await opensMilestone(user)).toMatchObject({ passed: 1, place: { in: 'storage' } });
     await user.runs('exportProgress', user.uri('out.json'));
+    await user.clicks('Include Hidden Files');
+    await user.waits(1);
     return user.read('out.json');
   });
   await withUser({ ...options, files: { 'in.json': exported } }, async (user) => {
@@ -83,7 +85,7 @@ test('a project that cannot move stays usable, and travels in the progress file,
     write(user, 'projects/site/site.yaml', '# Newer');
     await user.runs('importProgress', user.uri('in.json'));
     expect(read(user, 'projects/site/site.yaml')).toBe('# Newer');
-    expect((await opensMilestone(user))?.copies.at(-1)).toMatchObject({ id: 2, before: 'you exported your progress' });
+    expect((await opensMilestone(user))?.copies).toMatchObject([{ id: 1, before: 'you exported your progress' }]);
   });
 });
 

@@ -1,8 +1,8 @@
 // Says where a project's files are. With a disk, they are in a folder that the learner owns, because an uninstall deletes the extension's storage.
 import { host } from '#host';
 import type * as api from 'vscode';
-import type { OwnProject, StoredProject } from '../../host/host-types.ts';
-import { movedMarker } from '../../host/moved-marker.ts';
+import { movedText, storedProjectKeys } from '../../../lab-cluster/migrations/stored-projects.ts';
+import type { OwnProject, ProjectName } from '../../host/host-types.ts';
 import { projectStorage } from '../../host/places.ts';
 import { textOf } from '../../lab/errors.ts';
 import { showInformation, showWarning } from '../../notifications.ts';
@@ -10,9 +10,6 @@ import { readSetting } from '../../settings.ts';
 import { vscode } from '../../vscode.ts';
 import { lessonsFolder, noteProjectFolder } from '../folder-paths.ts';
 import { closeMissingFiles, saveFiles } from '../open-files.ts';
-
-/** `key` tells projects of one name in different courses apart. */
-export type ProjectName = Pick<StoredProject, 'key' | 'name'>;
 
 export interface ProjectPlace {
   readonly folder: string;
@@ -29,18 +26,21 @@ export async function placeOf(extension: api.ExtensionContext, project: ProjectN
   const stored = host.path.dirname(storedPlace.folder);
   if (host.ownProject === undefined) return storedPlace;
   let own: OwnProject;
+  let movedTo: string | undefined;
   try {
     await saveFiles(stored);
-    own = await host.ownProject(projectsFolder(), { ...project, stored });
+    if (await isStored(extension, project)) movedTo = await host.moveProject?.(projectsFolder(), { ...project, stored });
+    own = await host.ownProject(projectsFolder(), project);
   } catch (error) {
     const problem = `because ${textOf(error).replace(/\.$/, '')}. Repair that, or choose another folder in the setting ${SETTING}.`;
-    if (!(await awaitsMove(stored))) throw new Error(`Your project cannot be saved in ${shownRoot()}, ${problem}`, { cause: error });
+    if (!(await isStored(extension, project)))
+      throw new Error(`Your project cannot be saved in ${shownRoot()}, ${problem}`, { cause: error });
     void showWarning(`Your project could not be moved to ${shownRoot()}, ${problem} Until then, uninstalling Kubelab would delete it.`);
     return storedPlace;
   }
   noteProjectFolder(extension, own.folder);
-  if (own.movedTo !== undefined) {
-    void showInformation(movedText(project.name, own));
+  if (movedTo !== undefined) {
+    void showInformation(movedText(project.name, own.folder, movedTo));
     await closeMissingFiles(stored);
   }
   return placeOnDisk(own, project);
@@ -65,11 +65,9 @@ function placeOnDisk({ folder, notes }: OwnProject, { name }: ProjectName): Proj
 export async function storedProjects(extension: api.ExtensionContext): Promise<readonly ProjectName[]> {
   const course = lessonsFolder(projectStorage(extension));
   const projects: ProjectName[] = [];
-  for (const { name: key, type } of (await host.files.exists(course)) ? await host.files.list(course) : []) {
-    // A folder with a longer name is an original that was set aside after its move.
-    const isProject = type === 'folder' && !key.includes('.') && (await awaitsMove(host.path.join(course, key)));
+  for (const key of await storedKeys(extension)) {
     // Another window may move or remove the folder meanwhile.
-    const entries = isProject ? await host.files.list(host.path.join(course, key)).catch(() => []) : [];
+    const entries = await host.files.list(host.path.join(course, key)).catch(() => []);
     const notes = entries.find(({ name }) => name.endsWith(NOTES_SUFFIX));
     if (notes !== undefined) projects.push({ key, name: notes.name.slice(0, -NOTES_SUFFIX.length) });
   }
@@ -81,17 +79,18 @@ export async function moveStoredProjects(extension: api.ExtensionContext): Promi
   for (const project of await storedProjects(extension)) await placeOf(extension, project);
 }
 
-/** Work in the leftovers of a move would never be moved. */
-async function awaitsMove(stored: string): Promise<boolean> {
-  return (await host.files.exists(stored)) && !(await host.files.exists(movedMarker(stored)));
+async function isStored(extension: api.ExtensionContext, { key }: ProjectName): Promise<boolean> {
+  return (await storedKeys(extension)).includes(key);
 }
 
-function movedText(name: string, { folder, movedTo }: OwnProject): string {
-  if (movedTo === folder) return `Your project ${name} has moved to ${folder}. That folder is yours, and stays if you uninstall Kubelab.`;
-  return `Kubelab found a second copy of your project ${name}, and moved it to ${movedTo}. Your milestones still use ${folder}.`;
+async function storedKeys(extension: api.ExtensionContext): Promise<readonly string[]> {
+  const course = lessonsFolder(projectStorage(extension));
+  const entries = (await host.files.exists(course)) ? await host.files.list(course) : [];
+  return storedProjectKeys(entries.map(({ name }) => name));
 }
 
-function projectsFolder(): string {
+/** Throws an error whose message continues "because" if the setting is no absolute path. */
+export function projectsFolder(): string {
   const folder = shownRoot();
   if (!host.path.isAbsolute(folder)) throw new Error('that path is not absolute, and does not begin with ~/');
   return folder;

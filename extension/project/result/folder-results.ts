@@ -1,6 +1,7 @@
 // Keeps the result of the newest Apply Folder with its cluster. It feeds the card and Problems, and notices when the files change.
 import { host } from '#host';
 import type { ProjectRequest } from '../../../lab-cluster/manifests/project/project-types.ts';
+import type { ResultFinding } from '../../../lab-cluster/pictures/result-types.ts';
 import type { FolderResult, ResultAction } from '../../../webview/protocol.ts';
 import { hasPath } from '../../host/places.ts';
 import type { LiveStore } from '../../kube/live-store.ts';
@@ -148,13 +149,25 @@ export class FolderResults implements vscode.Disposable {
       return place && showLine(host.uriOf(place.path), place.line, await columns.forFiles());
     }
     // The second click of a double click must not edit the file again.
-    if (finding?.fix === undefined || this.#isFixing) return;
+    if (finding === undefined || this.#isFixing) return;
     this.#isFixing = true;
     try {
-      if (await applyFix(finding.fix, await columns.forFiles())) await sources.load().applyAgain(request);
-      else void showWarning(`${finding.places[0]?.file} has changed, so the fix no longer fits. Apply the folder again.`);
+      const isEdited = action.do === 'fix' ? await this.#fix(finding) : await this.#confirm(finding);
+      if (isEdited) await sources.load().applyAgain(request);
     } finally {
       this.#isFixing = false;
     }
+  }
+
+  async #fix({ fix, places }: ResultFinding): Promise<boolean> {
+    if (fix === undefined) return false;
+    if (await applyFix(fix, await this.#services.columns.forFiles())) return true;
+    void showWarning(`${places[0]?.file} has changed, so the fix no longer fits. Apply the folder again.`);
+    return false;
+  }
+
+  async #confirm({ need }: ResultFinding): Promise<boolean> {
+    if (need !== undefined) await this.#services.sources.load().confirmNeed(need.root, need.key);
+    return need !== undefined;
   }
 }

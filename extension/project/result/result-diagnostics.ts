@@ -6,7 +6,7 @@ import { vscode } from '../../vscode.ts';
 const SOURCE = 'kubelab try';
 /** The checks of open files, whose underlines have quick fixes and follow each keystroke. */
 const EDITOR_SOURCES: readonly unknown[] = ['kubelab', 'kubelab API server'];
-const SEVERITIES = { mistake: 'Error', warning: 'Warning', limit: 'Information' } as const;
+const SEVERITIES = { mistake: 'Error', warning: 'Warning', limit: 'Warning' } as const;
 /** The editor has no code for these, so only the line can tell that it means the same. */
 const UNNAMED: readonly string[] = ['invalid', 'rejected', 'doubtful', 'broken'];
 

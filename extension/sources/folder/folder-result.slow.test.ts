@@ -1,4 +1,5 @@
 // Tests the way from a beginner's folder to its result, and from there to its page or to its mistake.
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { triedFiles } from '../../../lab-cluster/features/try/testing.ts';
 import { flowService } from '../../../lab-cluster/manifests/project/needs/testing.ts';
@@ -164,8 +165,10 @@ test.each<[string, Record<string, string>]>([
   withUser({ files }, async (user) => {
     await user.runs('applySource', 'workspace');
     const { findings } = await shownResult(user);
-    const { causes } = await triedFiles(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, [text]])));
-    const wordsOf = ({ type, text, advice, places }: (typeof causes)[number]): string =>
+    const report = await triedFiles(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, [text]])));
+    const questions = report.questions.map((question) => ({ ...question, type: 'limit' }));
+    const causes = [...report.causes.filter(({ question }) => question === undefined), ...questions];
+    const wordsOf = ({ type, text, advice, places }: Pick<(typeof causes)[number], 'type' | 'text' | 'advice' | 'places'>): string =>
       [type, text, advice, ...places.map(({ file, line }) => `${file}:${line}`)].join(' ');
     expect(causes).not.toEqual([]);
     expect(findings.map(wordsOf).toSorted()).toEqual(causes.map(wordsOf).toSorted());
@@ -287,6 +290,26 @@ test('the result lasts over a reload, and says whether the files have changed si
     expect(isOutdated(user)).toBe(false);
     expect(await user.get('/api/v1/namespaces/default/configmaps/paint')).toMatchObject({ kind: 'ConfigMap' });
   }));
+
+const needsSecret = `${deploymentText('web', 1)}          envFrom: [{ secretRef: { name: login } }]\n`;
+
+test.each([
+  ['creates the config', {}, 'needs:\n  Secret/default/login: true\n'],
+  [
+    'keeps the comments of the config',
+    { '.kubelab/config.yaml': 'prefer: [prod] # Ours\n' },
+    'prefer: [prod] # Ours\nneeds:\n  Secret/default/login: true\n',
+  ],
+])('"My cluster has it" %s, and the question is not asked again', (_, config, expected) =>
+  withUser({ files: { 'k8s/web.yaml': needsSecret, ...config } }, async (user) => {
+    await user.runs('applySource', 'workspace');
+    expect(await shownResult(user)).toMatchObject({ outcome: 'not-judged', findings: [{ name: 'missing-secret' }] });
+    await clicksInView(user, { type: 'resultAction', action: { do: 'confirm', finding: 0 } });
+    await untilEnd(user);
+    expect(readFileSync(user.uri('.kubelab/config.yaml').fsPath, 'utf8')).toBe(expected);
+    expect(await shownResult(user)).toMatchObject({ outcome: 'passed', findings: [] });
+  }),
+);
 
 test('a rewind to before the Apply takes the result and its problems away', () =>
   withUser({ files: { 'k8s/web.yaml': wrongSelector } }, async (user) => {

@@ -143,7 +143,7 @@ async function check(opened: Opened, namespace: string, settings: Settings | und
 
 /** Other requests are answered between the slices. */
 async function inSlices(steps: Generator<void, readonly SourceProblem[]>): Promise<readonly SourceProblem[]> {
-  for (let until = performance.now() + SLICE_MS; ; ) {
+  for (let until = performance.now() + SLICE_MS; ;) {
     const step = steps.next();
     if (step.done === true) return step.value;
     if (performance.now() < until) continue;

@@ -61,7 +61,7 @@ export async function keystroke(document: vscode.TextDocument, breaks: boolean):
 }
 
 export async function spinUntil(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
-  for (const end = performance.now() + timeoutMs; !(await isDone()); ) {
+  for (const end = performance.now() + timeoutMs; !(await isDone());) {
     if (performance.now() > end) throw new Error(`${what} did not follow the edit within ${timeoutMs} ms`);
     await new Promise((resolve) => setImmediate(resolve));
   }

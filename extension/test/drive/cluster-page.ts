@@ -108,7 +108,7 @@ export async function pauseAtStep(frame: Frame, wanted: number): Promise<void> {
   const play = barButton(frame, 'Play replay');
   await play.waitFor();
   // On a slow computer, the replay has passed the step.
-  for (let step = await currentStep(frame); step !== wanted; ) {
+  for (let step = await currentStep(frame); step !== wanted;) {
     await play.press(step < wanted ? 'ArrowRight' : 'ArrowLeft');
     step += Math.sign(wanted - step);
     await frame.locator(`.card[data-number="${step}"]`).waitFor();

@@ -39,12 +39,12 @@ export const folderResult: readonly Step[] = [
     name: 'Fix and apply saves the repaired file, and Open shows the route of an image that cannot run',
     async act({ page, folder, shoot }) {
       await (await shown(page, 'no endpoints')).getByRole('button', { name: 'Fix and apply' }).click();
-      await (await shown(page, 'Looking good')).getByRole('button', { name: 'Open', exact: true }).click();
+      await (await shown(page, 'We found no mistakes')).getByRole('button', { name: 'Open', exact: true }).click();
       assert.equal(readFileSync(path.join(folder, 'k8s/kiosk.yaml'), 'utf8'), manifests.replace('kisok', 'kiosk'));
       await shown(page, 'from NodePort 30080 to port 3000');
       await shoot('folder-known');
       await (await clusterView(page)).getByRole('button', { name: 'Back', exact: true }).click();
-      await shown(page, 'Looking good');
+      await shown(page, 'We found no mistakes');
     },
   },
   {
@@ -52,7 +52,7 @@ export const folderResult: readonly Step[] = [
     async act({ page }) {
       await reload(page);
       await runCommand(page, 'Open Cluster View');
-      await shown(page, 'Looking good');
+      await shown(page, 'We found no mistakes');
       await openFile(page, 'k8s/kiosk.yaml');
       await page.keyboard.type(' ');
       await shown(page, 'Your files have changed');

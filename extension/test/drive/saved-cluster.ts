@@ -1,12 +1,13 @@
 // Tests that a cluster and its bookmarks continue after the window was reloaded.
-import { writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { deploymentText } from '../manifests.ts';
+import { liveScheme } from '../../../lab-cluster/manifests/validation/live-edit.ts';
+import { deploymentText, serviceText } from '../manifests.ts';
 import { startFirstLesson } from './home.ts';
 import { press, untilTabs } from './lesson.ts';
-import type { Step } from './step.ts';
-import { clickLens, codeLens, editorTab, openFile, runCommand, statusItem } from './workbench-actions.ts';
+import { type Step, type StepContext, takeScreenshots } from './step.ts';
+import { clickLens, codeLens, editorTab, openFile, runCommand, statusItem, until, webview } from './workbench-actions.ts';
 
 export const keptCluster: readonly Step[] = [
   {
@@ -28,6 +29,41 @@ export const keptCluster: readonly Step[] = [
       await page.evaluate('void (WebSocket.prototype.send = () => {})');
       await page.reload();
       await codeLens(page, '3/3 ready').first().waitFor();
+    },
+  },
+  {
+    name: 'the App, Describe and Edit tabs and a log terminal come back after a reload, and an unsaved edit can be saved',
+    async act(context) {
+      const { page, folder } = context;
+      const editorWith = (text: string) => page.locator('.editor-group-container .view-lines').filter({ hasText: text }).first().waitFor();
+      writeFileSync(path.join(folder, 'door.yaml'), serviceText('web', 'LoadBalancer'));
+      await openFile(page, 'door.yaml');
+      await clickLens(page, 'Apply');
+      await codeLens(page, 'Open My App').first().waitFor();
+      await runCommand(page, 'Kubelab: Follow Logs', 'web-');
+      await openFile(page, 'kept.yaml');
+      await runCommand(page, 'Kubelab: Describe', 'Deployment');
+      await editorWith('CreationTimestamp');
+      await runCommand(page, 'View: Keep Editor');
+      await runCommand(page, 'Kubelab: Edit', 'Deployment');
+      await editorWith('Saving updates it');
+      await page.keyboard.insertText('# unsaved\n');
+      await untilBackupHas(context, '# unsaved\n');
+      await runCommand(page, 'Kubelab: Open My App');
+      await (await webview(page, '.app-page')).getByText('answered by').waitFor();
+      await reload(page);
+      await (await webview(page, '.app-page')).frameLocator('iframe').getByText('Welcome to nginx!').first().waitFor();
+      await page.locator('.part.panel .xterm-rows').filter({ hasText: 'nginx' }).waitFor();
+      await takeScreenshots(context, 'tabs-after-reload');
+      await editorTab(page, 'web.txt').click();
+      await editorWith('CreationTimestamp');
+      await editorTab(page, 'web.deployment.yaml').click();
+      await editorWith('# unsaved');
+      await runCommand(page, 'File: Save');
+      await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+      await runCommand(page, 'Terminal: Kill All Terminals');
+      await runCommand(page, 'View: Close All Editors');
+      await openFile(page, 'kept.yaml');
     },
   },
 ];
@@ -78,6 +114,16 @@ export const leftLesson: Step = {
     await codeLens(page, '1/1 ready').first().waitFor();
   },
 };
+
+/** VS Code writes its backup of an unsaved text after a delay. Until then it asks before a reload, and Playwright always agrees. */
+async function untilBackupHas({ userData = '' }: StepContext, text: string): Promise<void> {
+  const folder = path.join(userData, 'User', 'Backups');
+  const backups = (): readonly string[] =>
+    (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [])
+      .filter((file) => path.basename(path.dirname(file)) === liveScheme)
+      .map((file) => readFileSync(path.join(folder, file), 'utf8'));
+  await until('the backup of the unsaved text', backups, (texts) => texts.some((each) => each.includes(text)));
+}
 
 /** Takes the newest bookmark with that name, and expects a replay. */
 async function continueFrom(page: Page, name: string): Promise<void> {

@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Step } from './step.ts';
 import { chooseInMenu, clickLens, codeLens, openFile, openSideBar, runCommand, treeRow, until, untilOffered } from './workbench-actions.ts';
 
-const sample = 'lab-cluster/testing/testdata/saved-by-0.1.0/session.kubelab';
+const sample = 'lab-cluster/migrations/testdata/saved-by-0.1.0/session.kubelab';
 
 export const sharedSession: readonly Step[] = [
   {

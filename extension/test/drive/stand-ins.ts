@@ -8,7 +8,7 @@ import { codeLens, openFile, runCommand } from './workbench-actions.ts';
 
 export const standIns: readonly Step[] = [
   {
-    name: 'Apply Folder supplies what is missing, ends on a card that names it, and marks the Deployment as assumed',
+    name: 'Apply Folder supplies what is missing, ends on a card that asks about the Secret, and marks the Deployment as assumed',
     async act({ page, folder }) {
       const kiosk = path.join(folder, 'kiosk');
       mkdirSync(kiosk, { recursive: true });
@@ -17,7 +17,7 @@ export const standIns: readonly Step[] = [
       writeFileSync(path.join(kiosk, 'kustomization.yaml'), 'resources: [kiosk.yaml]\n');
       await openFile(page, 'kiosk/kiosk.yaml');
       await runCommand(page, 'Apply Folder', 'kiosk');
-      const result = card(await clusterView(page), 'Looking good');
+      const result = card(await clusterView(page), 'One open question');
       await result.getByText('Your real cluster must provide').waitFor();
       await codeLens(page, /≈\s1\/1/)
         .first()

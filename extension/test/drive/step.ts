@@ -7,6 +7,8 @@ export interface StepContext {
   readonly page: Page;
   /** The workspace on disk. */
   readonly folder: string;
+  /** Where VS Code keeps its settings and backups. Undefined in VS Code for the web. */
+  readonly userData?: string | undefined;
   /** The folder for screenshots. */
   readonly screenshots: string;
   /** The errors that the window has logged so far. */

@@ -1,6 +1,7 @@
 // A learner's actions, each with its effect on a model, and the comparison of that model with the screen.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import { RELEASE } from '../../../lab-cluster/base/release.ts';
 import type { Screen, View } from './screen.ts';
 
 /** A terminal with its cluster. */
@@ -109,7 +110,10 @@ export class Learner {
     const row = await screen.see('home', '.marks tbody tr', new RegExp(`^${name} ?\\d+/\\d+`));
     const [, points, maxPoints] = /(\d+)\/(\d+)/.exec(row) ?? [];
     assert.equal(points, step === 'exam' ? String(this.model.exams.at(-1)) : maxPoints, row);
-    assert.deepEqual(await screen.texts('home', '.marks .has-note + tr'), []);
+    // Only the work of an earlier release may replay differently.
+    const isExpected = (note: string): boolean => /^The replay differed .* The marks are the same\.$/.test(note) && !note.includes(RELEASE);
+    const notes = (await screen.texts('home', '.marks .has-note + tr')).filter((note) => !isExpected(note));
+    assert.deepEqual(notes, []);
     await screen.click('home', 'button', 'Clear the table');
   }
 

@@ -1,12 +1,14 @@
-// A learner passes a milestone in a real VS Code, uninstalls the extension, installs it again, and goes on with the same files.
+// A learner passes a milestone and half a lesson in a real VS Code, uninstalls the extension, installs it again, and goes on with both.
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { homePage } from '../drive/home.ts';
-import { lessonPage, press, typeInTerminal, unfold, untilText } from '../drive/lesson.ts';
+import { answer, axeFindings, lessonPage, press, typeInTerminal, unfold, untilText } from '../drive/lesson.ts';
 import { draft, leaveFilm } from '../drive/project.ts';
 import { runCommand, until } from '../drive/workbench-actions.ts';
+import { gradeWithCli } from '../grade-with-cli.ts';
+import { VscodeScreen } from './vscode-profile.ts';
 
 interface Vscode {
   readonly otherFolder: string;
@@ -19,10 +21,14 @@ interface Vscode {
   readonly uninstall: () => Promise<void>;
 }
 
-export async function outlastUninstall(vscode: Vscode, shoot: (page: Page) => unknown): Promise<void> {
+const LESSON = ['paths/works', 'paths/works/1', 'lesson/what-a-cluster-is'];
+
+export async function outlastUninstall(vscode: Vscode, shoot: (page: Page, name: string) => unknown): Promise<void> {
   const folder = path.join(vscode.home, 'Kubelab/cafe');
   const readMine = (): string => readFileSync(path.join(folder, 'k8s/mine.yaml'), 'utf8');
-  await passFirstMilestone(await vscode.openWindow(), folder);
+  const first = await vscode.openWindow();
+  await passFirstMilestone(first, folder);
+  await doHalfALesson(first, path.dirname(folder));
   const mine = readMine();
   await vscode.quit();
   assert.ok(existsSync(vscode.storage));
@@ -35,6 +41,7 @@ export async function outlastUninstall(vscode: Vscode, shoot: (page: Page) => un
 
   // The first workspace still has its own storage, and would go on without having to find the project.
   const page = await vscode.openWindow(vscode.otherFolder);
+  await restoreProgress(page, shoot);
   const frame = await openMilestone(page, 'cafe-deployment');
   await untilText(frame, folder);
   // The new cluster starts with the learner's files applied.
@@ -48,10 +55,12 @@ export async function outlastUninstall(vscode: Vscode, shoot: (page: Page) => un
   assert.equal(readMine(), mine);
   assert.equal(await frame.getByText('Your files have not passed').count(), 0);
   await frame.locator('.project-place').scrollIntoViewIfNeeded();
-  await shoot(page);
+  await shoot(page, 'reinstalled');
 
   const [explorer] = await Promise.all([page.context().waitForEvent('page'), press(frame, 'Open the folder')]);
   await explorer.locator('.explorer-folders-view').getByText('pods.txt').waitFor();
+  await explorer.close();
+  await finishLessonAndHandIn(page, vscode.otherFolder);
 }
 
 async function passFirstMilestone(page: Page, folder: string): Promise<void> {
@@ -66,10 +75,48 @@ async function passFirstMilestone(page: Page, folder: string): Promise<void> {
   await untilText(frame, 'Milestone passed');
 }
 
-async function openMilestone(page: Page, name: string): Promise<Frame> {
+async function doHalfALesson(page: Page, projects: string): Promise<void> {
+  const frame = await openStep(page, LESSON, 1);
+  for (const button of [/^Run/, 'Next task', /^Run.*create/, 'Next task']) await press(frame, button);
+  const backups = async (): Promise<readonly string[]> =>
+    readdirSync(projects).flatMap((name) => (name.endsWith('.json') ? readFileSync(path.join(projects, name), 'utf8') : []));
+  await until('a backup with the second task', backups, (texts) => texts.some((text) => text.includes('kubectl create deployment')));
+}
+
+async function restoreProgress(page: Page, shoot: (page: Page, name: string) => unknown): Promise<void> {
   await runCommand(page, 'Open the Course');
-  for (const route of ['paths/project', `lesson/${name}`]) await (await homePage(page)).locator(`a[href$="#/${route}"]`).first().click();
+  const home = await homePage(page);
+  const button = home.getByRole('button', { name: 'Restore my progress' });
+  await button.waitFor();
+  await shoot(page, 'backup-offer');
+  assert.deepEqual(await axeFindings(home), []);
+  await button.click();
+  await button.waitFor({ state: 'detached' });
+  await home.getByRole('button', { name: 'Turn on hand-ins' }).click();
+}
+
+async function finishLessonAndHandIn(page: Page, folder: string): Promise<void> {
+  const frame = await openStep(page, LESSON, 3);
+  await answer(page, 'All six');
+  await press(frame, /^Run/);
+  await frame.locator('.banner.passed').waitFor();
+  await press(frame, 'Hand in');
+  const home = await homePage(page);
+  await home.getByText('3 of 3 goals.').waitFor();
+  await home.getByLabel('Your name').fill('Ada L');
+  await new VscodeScreen(page, folder).savedFile(() => home.getByRole('button', { name: 'Save my hand-in' }).click());
+  assert.match(await gradeWithCli(path.join(folder, 'what-a-cluster-is-ada-l.kubelab-hand-in')), /Ada L +3\/3/);
+}
+
+function openMilestone(page: Page, name: string): Promise<Frame> {
+  return openStep(page, ['paths/project', `lesson/${name}`], 1);
+}
+
+/** `routes`: the links that lead from Home to the step. `task`: the number of the task at which it must open. */
+async function openStep(page: Page, routes: readonly string[], task: number): Promise<Frame> {
+  await new VscodeScreen(page, '').openHome('Paths');
+  for (const route of routes) await (await homePage(page)).locator(`a[href$="#/${route}"]`).first().click();
   const frame = await lessonPage(page);
-  await untilText(frame, 'Task 1 of');
+  await untilText(frame, `Task ${task} of`);
   return frame;
 }

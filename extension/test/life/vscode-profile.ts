@@ -43,7 +43,7 @@ async function shutDown(page: Page): Promise<void> {
   await Promise.all([page.waitForEvent('load'), runCommand(page, 'Developer: Reload Window')]);
 }
 
-class VscodeScreen extends Screen {
+export class VscodeScreen extends Screen {
   readonly #page: Page;
   readonly #folder: string;
 

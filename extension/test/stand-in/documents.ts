@@ -48,6 +48,11 @@ export class Documents {
     return this.find(source) ?? this.#add(source, languageOf(source), text);
   }
 
+  /** Opens an unsaved text from before a reload. VS Code doesn't read the file for that. */
+  restore(uri: Uri, text: string): TextDocument {
+    return Object.assign(this.#add(uri, languageOf(uri), text), { isDirty: true });
+  }
+
   close(document: TextDocument): void {
     document.isClosed = true;
     this.#open.delete(String(document.uri));

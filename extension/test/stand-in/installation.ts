@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { homedir, tmpdir } from 'node:os';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { courseIndex, examIndex, pathIndex } from '../../../scripts/lib/course-index.mjs';
 import { Course } from '../../lessons/course.ts';
 import { Uri } from './values.ts';
 
@@ -16,13 +17,15 @@ export interface Contents {
   readonly course?: Texts;
   /** Copies the samples of the repository. */
   readonly hasSamples?: boolean;
+  /** Installs the whole course of the repository, with its samples, in place of `course`. */
+  readonly hasRealCourse?: boolean;
 }
 
 export class Installation {
   readonly root = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'kubelab-window-')));
   readonly #courseBundle = this.path('extension/dist/extension/course.cjs');
 
-  constructor({ files = {}, course = {}, hasSamples = false }: Contents) {
+  constructor({ files = {}, course = {}, hasSamples = false, hasRealCourse = false }: Contents) {
     mkdirSync(this.path('shop'));
     this.#write('shop', files);
     this.#write('extension/walkthroughs', course);
@@ -45,6 +48,7 @@ export class Installation {
     this.#write('extension/dist/manual', { 'manual.json': manual, 'pictures/a.png.txt': 'data:a' });
     const samples = path.join(import.meta.dirname, '../../../walkthroughs/samples');
     if (hasSamples) cpSync(samples, this.path('extension/walkthroughs/samples'), { recursive: true });
+    if (hasRealCourse) this.#installRealCourse();
     // The bundle of the course gets the code that the test has loaded.
     Object.assign(createRequire(this.#courseBundle)(this.#courseBundle) as object, { Course });
   }
@@ -67,6 +71,15 @@ export class Installation {
   remove(): void {
     delete createRequire(this.#courseBundle).cache[this.#courseBundle];
     rmSync(this.root, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #installRealCourse(): void {
+    cpSync(path.join(import.meta.dirname, '../../../walkthroughs'), this.path('extension/walkthroughs'), { recursive: true });
+    this.#write('extension/dist/extension', {
+      'course.json': JSON.stringify(courseIndex()),
+      'exam-tasks.json': JSON.stringify(examIndex()),
+      'paths.json': JSON.stringify(pathIndex()),
+    });
   }
 
   #write(folder: string, files: Texts): void {

@@ -170,7 +170,7 @@ export const serving: readonly SuiteTest[] = [
       const shared = path.dirname(kubeconfig());
       await vscode.commands.executeCommand('kubelab.unserve');
       // As if another window of this workspace had locked the folder.
-      writeFileSync(path.join(shared, 'holder.pid'), `${process.ppid}\n`);
+      writeFileSync(path.join(shared, 'holder.pid'), `${process.ppid} started:unknown\n`);
       const separate = await app.kubectl.start();
       assert.notEqual(path.dirname(separate.kubeconfig), shared);
       assert.equal((await ask(separate.kubeconfig, '/version')).status, 200);

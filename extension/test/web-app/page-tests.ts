@@ -32,7 +32,7 @@ export function usePage() {
   /** The options count at the first call in a test. */
   const profile = async (options?: BrowserContextOptions): Promise<BrowserContext> =>
     (current ??= await newProfile((browser ??= await launchChromium()), options));
-  /** Opens a tab. `address` is relative to the page, for example `#playground`. */
+  /** Opens a tab. `address` is relative to the page, for example `#/playground`. */
   const openPage = async (address = '', options?: BrowserContextOptions): Promise<PageTab> =>
     PageTab.open(await profile(options), new URL(address, (await site()).url).href);
   return { site, profile, openPage };

@@ -6,7 +6,7 @@ import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 const { openPage } = usePage();
 
 test('F1 creates a Deployment, validates it, and explains a field', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   await runCommand(tab, 'New Deployment', 'bakery');
   await tab.editor.getByText('name: bakery').first().waitFor();
   await runCommand(tab, 'Validate File');

@@ -33,7 +33,7 @@ test('downloads only after consent, and keeps a dropped file over a reload', nee
   });
   onTestFinished(() => internet.close());
   const origin = `https://127.0.0.1:${internet.port}`;
-  const tab = await ready(openPage('#playground', { ignoreHTTPSErrors: true }));
+  const tab = await ready(openPage('#/playground', { ignoreHTTPSErrors: true }));
   const { page } = tab;
   const dialog = page.locator('dialog');
   const isInProgram = await page.evaluate(
@@ -72,7 +72,7 @@ test('clones from a dropped archive, and installs a chart from a trusted name', 
     requested.push(route.request().url());
     return route.fulfill({ body: index, headers: { 'access-control-allow-origin': '*' } });
   });
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const dialog = tab.page.locator('dialog');
   await tab.type('git clone -b v1 https://github.com/me/app && kubectl apply -f app/a.yaml');
   expect(await dialog.getByRole('link').getAttribute('href')).toBe('https://github.com/me/app/archive/v1.tar.gz');

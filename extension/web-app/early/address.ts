@@ -1,4 +1,4 @@
-// Reads and writes the fragment of the page's address, and translates the forms of earlier releases.
+// Reads and writes the fragment of the page's address.
 import { hashOf, isHomePage, readRoute } from '../../../webview/home/routes.ts';
 import { isEmbedded } from '../embed/embedded.ts';
 
@@ -9,14 +9,9 @@ export const GET_STARTED = '#/start';
 /** The cluster of a link that this tab has opened. */
 export const OPENED_LINK = '#/link';
 
-/** `stepOf` gets the id under which a lesson's progress is saved. */
-export function readAddress(stepOf: (id: string) => string | undefined): string {
+export function readAddress(): string {
   const route = readRoute(location.hash || HOME);
-  if (route !== undefined) return hashOf(route);
-  const wishes = new URLSearchParams(location.hash.slice(1));
-  const id = wishes.get('lesson');
-  if (id !== null) return hashOf({ page: 'step', step: stepOf(id) ?? `lesson/${id}` });
-  return wishes.has('playground') ? PLAYGROUND : location.hash;
+  return route === undefined ? location.hash : hashOf(route);
 }
 
 /** An embedded page leaves the history of its article alone, and starts from the same address after a reload. */

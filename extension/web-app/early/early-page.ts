@@ -44,11 +44,10 @@ export async function startEarly() {
   const home = new HomeView(html, header, themes, savedState);
   store.onDidChangeProblem(() => home.post({ hasUnreadWork: hasUnreadWork() }));
   document.body.append(header.element, home.element);
-  const address = (): string => readAddress((id) => course.steps.find(({ recordId }) => recordId === id)?.id);
   const follow = (): void => {
-    header.update({ isBusy: !isOfHome(address()) });
-    if (!isOfHome(address()) || isEmbedded()) return;
-    home.show(address());
+    header.update({ isBusy: !isOfHome(readAddress()) });
+    if (!isOfHome(readAddress()) || isEmbedded()) return;
+    home.show(readAddress());
     document.getElementById('loading')?.remove();
   };
   addEventListener('hashchange', follow);
@@ -62,7 +61,7 @@ export async function startEarly() {
     run = runCommand;
     if (waiting !== undefined) run(...waiting);
   };
-  return { course, storage, themes, header, home, address, startWorker, handOver };
+  return { course, storage, themes, header, home, startWorker, handOver };
 }
 
 async function readCourse(): Promise<CourseIndex> {

@@ -73,8 +73,11 @@ export function editorPane(pane: Pane): TemplateResult {
 function tabName({ tabs, activeTab, select, close }: Pane, tab: EditorTab): TemplateResult {
   const fileOf = (each: EditorTab) => ({ label: each.label, path: each.editor.document.uri.path });
   const label = distinctLabel(fileOf(tab), tabs.map(fileOf));
+  // A file is saved a moment after each keystroke, so its mark would only flicker.
+  const isUnsaved = tab.isDirty && tab.editor.document.uri.scheme !== 'file';
   return html`<span class="editor-name">
     <button class="file-name" title=${label} aria-current=${tab === activeTab} @click=${() => select(tab)}>${icon('file')}<span>${label}</span></button>
+    ${isUnsaved ? html`<span class="unsaved-mark" role="img" aria-label="Unsaved changes" title="Unsaved changes"></span>` : undefined}
     <button class="tool" aria-label="Close ${label}" @click=${() => close(tab)}>${icon('close')}</button>
   </span>`;
 }

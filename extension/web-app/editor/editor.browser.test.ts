@@ -19,7 +19,7 @@ async function expectAccessible({ page }: PageTab): Promise<void> {
 }
 
 test('underlines, fixes, explains, completes and applies by keyboard', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const { keyboard } = tab.page;
   await openText(tab, 'typo.yaml', withTypo.replaceAll('\n', '\r\n'));
   const underlined = tab.editor.locator('.cm-lintRange-error');
@@ -58,7 +58,7 @@ test('underlines, fixes, explains, completes and applies by keyboard', needsPage
 });
 
 test('finds and renames a Secret in a closed file, edits its value, and saves it from the cluster', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const { keyboard } = tab.page;
   const pod = 'spec:\n  containers:\n    - name: a\n      image: nginx\n      envFrom:\n        - secretRef:\n            name: login\n';
   await upload(tab, { 'reader.yaml': `apiVersion: v1\nkind: Pod\nmetadata:\n  name: reader\n${pod}` });
@@ -98,7 +98,7 @@ test('finds and renames a Secret in a closed file, edits its value, and saves it
 });
 
 test('inserts a whole object with linked names, and renames its label', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   await openText(tab, 'empty.yaml', '');
   await tab.page.keyboard.type('Deploym');
   await tab.pane.getByRole('option').first().click();
@@ -112,7 +112,7 @@ test('inserts a whole object with linked names, and renames its label', needsPag
 });
 
 test('shows differences read-only, and edits objects of the cluster', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const expectColour = async (colour: string): Promise<void> => {
     await tab.type("kubectl get cm paint -o jsonpath='it is {.data.colour}'");
     await tab.untilTerminalShows(`it is ${colour}`);
@@ -152,7 +152,7 @@ test('shows differences read-only, and edits objects of the cluster', needsPage,
 });
 
 test('shows the line that a task is about in a small window, also after a reload', needsPage, async () => {
-  const tab = await openPage('#lesson=lessons/services', { viewport: { width: 1024, height: 768 } });
+  const tab = await openPage('#/lesson/services', { viewport: { width: 1024, height: 768 } });
   for (const task of [1, 2, 3, 4]) {
     await tab.lesson.locator('main[aria-busy=false]').getByText(`Task ${task} of`).waitFor();
     await runCommand(tab, 'Skip Task');
@@ -172,7 +172,7 @@ test('shows the line that a task is about in a small window, also after a reload
 });
 
 test('shows help for the field under the mouse, but not for the CodeLens above it', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   await openText(tab, 'typo.yaml', withTypo);
   const help = tab.pane.locator('.cm-tooltip-hover');
   const lens = tab.editor.getByRole('button', { name: 'More…' }).first();

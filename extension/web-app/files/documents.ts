@@ -7,6 +7,7 @@ import {
   EndOfLine,
   EventEmitter,
   NO_CANCELLATION,
+  Range,
   TextDocumentSaveReason,
   Uri,
   type WorkspaceEdit,
@@ -63,8 +64,17 @@ export class Documents {
     return this.#open.get(key) ?? this.#add(source, languageOf(source), text);
   }
 
+  /** Opens an unsaved text from before a reload, without reading the file. A document that the user has changed since keeps its text. */
+  restore(uri: Uri, text: string): TextDocument {
+    const document = this.#open.get(String(uri)) ?? this.#add(uri, languageOf(uri), '');
+    if (!document.isDirty) document.edit([{ range: new Range(0, 0, document.lineCount, 0), newText: text }]);
+    return document;
+  }
+
+  /** Discards unsaved changes. */
   close(document: TextDocument): void {
     if (document.isClosed) return;
+    document.isDirty = false;
     document.isClosed = true;
     this.#open.delete(String(document.uri));
     this.#closed.fire(document);

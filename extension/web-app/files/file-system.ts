@@ -15,6 +15,7 @@ export class FileSystem {
   readonly renames = new EventEmitter<api.FileRenameEvent>();
   readonly #temporary = new FileTree(new Store());
   readonly #shipped: ShippedFiles;
+  readonly #readOnlySchemes = new Set<string>();
   readonly #providers = new Map<string, api.FileSystemProvider>();
   readonly #changes = new EventEmitter<Uri>();
   readonly #warn: (text: string) => void;
@@ -50,7 +51,7 @@ export class FileSystem {
   }
 
   isWritable({ scheme, path }: Uri): boolean {
-    return scheme === 'file' ? !isWithin(SHIPPED, path) : this.#providers.has(scheme);
+    return scheme === 'file' ? !isWithin(SHIPPED, path) : this.#providers.has(scheme) && !this.#readOnlySchemes.has(scheme);
   }
 
   readonly fs = {
@@ -102,7 +103,12 @@ export class FileSystem {
         onDidDelete: events.deleted.event,
       });
     },
-    registerFileSystemProvider: (scheme: string, provider: api.FileSystemProvider, _options?: object): Disposable => {
+    registerFileSystemProvider: (
+      scheme: string,
+      provider: api.FileSystemProvider,
+      options?: { readonly isReadonly?: unknown },
+    ): Disposable => {
+      if (options?.isReadonly === true) this.#readOnlySchemes.add(scheme);
       this.#providers.set(scheme, provider);
       const subscription = provider.onDidChangeFile((changes) => changes.forEach(({ uri }) => this.#changes.fire(uri)));
       return Disposable.from(subscription, new Disposable(() => this.#providers.delete(scheme)));

@@ -7,7 +7,7 @@ import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 const { openPage } = usePage();
 
 test('creates, renames and deletes files that the terminal sees too, and adds a sample', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const dialog = tab.page.locator('dialog');
   await button(tab, 'New file').click();
   for (const [name, problem] of Object.entries({
@@ -46,7 +46,7 @@ test('creates, renames and deletes files that the terminal sees too, and adds a 
 });
 
 test('uploads and downloads files with their line ends, and replaces none without asking', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   await openText(tab, 'windows.yaml', 'a: 1\r\nb: ä\r\n');
   await tab.editor.press('ControlOrMeta+End');
   await tab.page.keyboard.type('# c\n');
@@ -66,7 +66,7 @@ test('uploads and downloads files with their line ends, and replaces none withou
 });
 
 test('opens, applies and shares a manifest that PowerShell has written in UTF-16', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const text = '\ufeffapiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: words }\r\ndata: { a: Grüße }\r\n';
   await upload(tab, { 'words.yaml': Buffer.from(text, 'utf16le') });
   await tab.page.getByRole('textbox', { name: 'Text of words.yaml' }).waitFor();
@@ -79,7 +79,7 @@ test('opens, applies and shares a manifest that PowerShell has written in UTF-16
 });
 
 test('keeps the name of the shown file in view among many open files, and starts their row with a whole name', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   for (const number of [1, 2, 3, 4, 5]) await openText(tab, `a-manifest-with-a-long-name-${number}.yaml`, '');
   const endOf = (selector: string) => tab.pane.locator(selector).evaluate((element) => element.getBoundingClientRect().right);
   await expect.poll(async () => (await endOf('[aria-current=true]')) - (await endOf('.editor-names'))).toBeLessThan(1);

@@ -2,6 +2,7 @@
 import { EXTENSION_ID } from '../../extension-id.ts';
 import { Editors } from '../editor/editors.ts';
 import { Languages } from '../editor/languages.ts';
+import { UnsavedEdits } from '../editor/unsaved-edits.ts';
 import type { PageStorage } from '../storage/page-storage.ts';
 import { Uri } from '../values/api-values.ts';
 import { Documents } from './documents.ts';
@@ -44,6 +45,7 @@ export function openWorkspace(host: WorkspaceHost, { store, tab, globalState, wo
     settings,
     documents,
     editors,
+    unsavedEdits: new UnsavedEdits(documents, editors, workspaceState),
     filesTab: new FilesTab({ host, files, documents, editors }),
   };
 }

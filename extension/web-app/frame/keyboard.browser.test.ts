@@ -55,7 +55,7 @@ test('the keyboard starts lesson 1 from Home, and reaches every area and leaves 
 });
 
 test('the tree, its menu, the debugger and the settings work by keyboard', needsPage, async () => {
-  const tab = await openPage('#playground');
+  const tab = await openPage('#/playground');
   const { page } = tab;
   const press = async (...keys: string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key);

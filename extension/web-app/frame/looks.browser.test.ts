@@ -12,7 +12,7 @@ const screens = [
 ] as const;
 
 test('the areas fill each screen, and follow the colours of the system or the switch', needsPage, async () => {
-  const tab = await openPage('#lesson=lessons/services', { reducedMotion: 'reduce' });
+  const tab = await openPage('#/lesson/services', { reducedMotion: 'reduce' });
   const { page, lesson, cluster } = tab;
   const untilTheme = (theme: string) => Promise.all([lesson, cluster].map((frame) => frame.locator(`body.${theme}`).waitFor()));
   await tab.untilTerminalShows('services $');
@@ -60,7 +60,7 @@ test('the areas fill each screen, and follow the colours of the system or the sw
 });
 
 test('a tablet shows the goal and then Next task without scrolling', needsPage, async () => {
-  const tab = await openPage('#lesson=lessons/services', { viewport: { width: 1024, height: 768 } });
+  const tab = await openPage('#/lesson/services', { viewport: { width: 1024, height: 768 } });
   const overhang = (text: string) =>
     tab.lesson
       .locator('main')
@@ -73,7 +73,7 @@ test('a tablet shows the goal and then Next task without scrolling', needsPage, 
 });
 
 test('forced colours mark the buttons above a manifest, and the chosen completion', needsPage, async () => {
-  const tab = await openPage('#playground', { forcedColors: 'active' });
+  const tab = await openPage('#/playground', { forcedColors: 'active' });
   const styleOf = (selector: string, name: string) =>
     tab.page
       .locator(selector)

@@ -4,7 +4,17 @@ import type { FromHome } from '../../../webview/home/protocol.ts';
 import { hashOf, isLookUp } from '../../../webview/home/routes.ts';
 import type { App } from '../../app.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
-import { HOME, hasLink, isOfHome, manualPlaceOf, OPENED_LINK, PLAYGROUND, writeAddress, GET_STARTED } from '../early/address.ts';
+import {
+  HOME,
+  hasLink,
+  isOfHome,
+  manualPlaceOf,
+  OPENED_LINK,
+  PLAYGROUND,
+  readAddress,
+  writeAddress,
+  GET_STARTED,
+} from '../early/address.ts';
 import { isEmbedded } from '../embed/embedded.ts';
 import { homePanel } from '../panels/home-panel.ts';
 import type { Shell } from '../shell.ts';
@@ -47,13 +57,13 @@ export class Navigation {
     places.onChange(() => this.#updateSoon());
     places.onEmpty(() => this.#isOpening || this.#showHome(home.route));
     // This listener comes before that of links, which takes a link out of the address.
-    addEventListener('hashchange', () => hasLink() || this.#follow(shell.address()));
+    addEventListener('hashchange', () => hasLink() || this.#follow(readAddress()));
     home.connect((message) => this.#receive(message));
   }
 
   /** Restores what ran before the reload, and then opens the link, or else the address. */
   start(openLink: (() => Promise<void>) | undefined): void {
-    const { address, course, home } = this.#shell;
+    const { course, home } = this.#shell;
     // The clock of an exam keeps running, so a visit without an address returns to it.
     const isExam = location.hash === '' && sittingKindOf(this.#app.keeper.running?.lesson) === 'exam';
     const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
@@ -64,7 +74,7 @@ export class Navigation {
     if (openLink !== undefined) this.open(() => this.#startWithLink(openLink));
     else if (isExam) this.open(async () => this.showWork());
     else if (isEmbedded() && location.hash === '') this.#follow(hashOf({ page: 'step', step: course.steps[0]?.id ?? '' }));
-    else this.#follow(address());
+    else this.#follow(readAddress());
   }
 
   /** Afterwards the address names what the user sees, also after a failure or after Cancel. */
@@ -89,7 +99,7 @@ export class Navigation {
   async #startWithLink(openLink: () => Promise<void>): Promise<void> {
     await this.#places.showOwnCluster();
     await openLink();
-    if (this.#places.isEmpty && this.#next === undefined && !hasLink()) this.#follow(this.#shell.address());
+    if (this.#places.isEmpty && this.#next === undefined && !hasLink()) this.#follow(readAddress());
   }
 
   async #openAll(): Promise<void> {

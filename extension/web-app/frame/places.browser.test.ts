@@ -11,25 +11,25 @@ const { openPage } = usePage();
 const MARKUP = '<img src=x class=injected>';
 
 test('a lesson and the playground keep their state, and the texts of users stay text', needsPage, async () => {
-  const tab = await openPage(`#lesson=${MARKUP}`);
+  const tab = await openPage(`#/lesson/${MARKUP}`);
   const { page } = tab;
   await tab.home.getByText('This course has nothing at').waitFor();
   await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
   await tab.type('kubectl get nodes');
   await tab.press('Next task');
 
-  await page.evaluate("location.hash = 'lesson=lessons/services'");
+  await page.evaluate("location.hash = '/lesson/services'");
   await page.getByRole('dialog', { name: /^Open “Services/ }).press('Escape');
   await untilAddress(tab, LESSON_1);
   await tab.type('kubectl create configmap kept');
   await tab.untilTerminalShows(/kept created.*what-a-cluster-is/);
   await goTo(tab, 'Paths');
   await tab.terminal.waitFor({ state: 'hidden' });
-  await page.evaluate("location.hash = 'lesson=lessons/what-a-cluster-is'");
+  await page.evaluate("location.hash = '/lesson/what-a-cluster-is'");
   await tab.lesson.getByText('Task 2 of 3').waitFor();
   await tab.type('kubectl get configmaps -o name');
   await tab.untilTerminalShows('configmap/kept');
-  await page.evaluate("location.hash = 'playground'");
+  await page.evaluate("location.hash = '/playground'");
   await untilAddress(tab, '#/playground');
   await tab.untilTerminalShows('workspace $');
   await tab.type('kubectl create configmap mine');
@@ -57,7 +57,7 @@ test('a lesson and the playground keep their state, and the texts of users stay 
 test('a mock exam runs from its start to its grade, which a reload keeps', needsPage, async () => {
   const sitting = drawnSitting('CKAD', 1);
   const [solved = 0] = quickestTasks(sitting);
-  const tab = await openPage('#playground', { colorScheme: 'dark' });
+  const tab = await openPage('#/playground', { colorScheme: 'dark' });
   const { page } = tab;
   const exam = page.frameLocator('iframe[data-view="kubelab.exam"]');
   const press = (name: string | RegExp): Promise<void> => exam.getByRole('button', { name }).first().press('Enter');

@@ -4,6 +4,7 @@ import type { App } from '../../app.ts';
 import { EXAM_RUNS } from '../../exams/mock-exams.ts';
 import { sittingKindOf } from '../../exams/running-exam.ts';
 import type { TourScene } from '../../layout/layout.ts';
+import { showsObject } from '../../window/object-documents.ts';
 import { appPageType, eventsPageType, examPageType, lessonPageType, rehearsalPageType, tourPageType } from '../../window/registry.ts';
 import { vscode } from '../../vscode.ts';
 import { OPENED_LINK, PLAYGROUND } from '../early/address.ts';
@@ -19,8 +20,16 @@ type Place = 'course' | 'exam' | 'playground' | 'link';
 const PLACE = 'page.place';
 /** The paths of the playground's open files. The last one is in front. */
 const OPEN_FILES = 'page.openFiles';
+const OPEN_OBJECTS = 'page.openObjects';
 const HAS_TOUR = 'page.hasTour';
 const SAMPLE = 'first-app.yaml';
+
+/** The tabs of the playground that show objects of the cluster, such as Describe and Edit. */
+interface OpenObjects {
+  readonly uris: readonly string[];
+  /** Whether the last one covers the files. */
+  readonly isInFront: boolean;
+}
 
 export class Places {
   readonly #shell: Shell;
@@ -129,6 +138,7 @@ export class Places {
     clusterView.show(true);
     frame.bringToFront(frame.side);
     if (file !== undefined) await workspace.editors.show(file, { preview: false, preserveFocus: true });
+    await workspace.unsavedEdits.reopen(folder);
     await terminals.open({ folder, preserveFocus: true });
   }
 
@@ -140,15 +150,17 @@ export class Places {
     await this.#enter('link', folder);
     frame.side.show(this.#files, { preserveFocus: true });
     if (file !== undefined) await workspace.editors.show(Uri.file(file.path), { preview: false, preserveFocus: true });
+    await workspace.unsavedEdits.reopen(folder);
     await terminals.open({ folder, preserveFocus: true });
   }
 
   async showExam(folder: api.Uri): Promise<void> {
     const { clusterView, terminals } = this.#app();
-    const { frame } = this.#shell;
+    const { frame, workspace } = this.#shell;
     frame.setPurpose('exam');
     clusterView.close();
     await this.#enter('exam', folder);
+    await workspace.unsavedEdits.reopen(folder);
     await terminals.open({ folder, viewColumn: ViewColumn.Two, editor: 'terminal' });
     frame.bringToFront(frame.side);
   }
@@ -234,9 +246,11 @@ export class Places {
   /** Leaves a lesson or a link, and shows the user's own cluster. */
   async #showPlayground(): Promise<void> {
     const { keeper, starter, terminals } = this.#app();
+    const isBack = this.#place === undefined && this.#memory.get<Place>(PLACE) === 'playground';
     await this.#enterPlayground();
     if (keeper.running?.lesson !== undefined || keeper.linkFolder !== undefined) await starter.stop();
     if (this.#memory.get(HAS_TOUR) === true) await this.#enterTour().then(() => this.#shell.panels.restore(tourPageType, 'Get Started'));
+    if (isBack) await this.#shell.panels.restoreAppPage();
     await terminals.open({ folder: Uri.file(WORKSPACE), preserveFocus: true });
     void prepareApply(this.#app());
   }
@@ -244,19 +258,34 @@ export class Places {
   /** Shows the files that were open. The first visit gets a sample. */
   async #enterPlayground(): Promise<void> {
     const { course, clusterView } = this.#app();
-    const { frame } = this.#shell;
+    const { frame, workspace } = this.#shell;
     const { exams } = course.load();
     if (exams.running === 'exam') throw new Error(EXAM_RUNS);
     const folder = Uri.file(WORKSPACE);
     const paths = this.#memory.get<readonly string[]>(OPEN_FILES) ?? (await this.#addSample());
+    const objects = this.#memory.get<OpenObjects>(OPEN_OBJECTS, { uris: [], isInFront: false });
+    const hasOwnCluster = this.#app().keeper.running?.shelf === 'cluster';
     await exams.leavePractice();
     frame.setPurpose('playground');
     clusterView.show(true);
     await this.#enter('playground', folder);
     frame.side.show(this.#files, { preserveFocus: true });
     // Another tab may have deleted a file.
-    for (const path of paths)
-      await this.#shell.workspace.editors.show(Uri.file(path), { preview: false, preserveFocus: true }).catch(() => undefined);
+    for (const path of paths) await this.#reopen(Uri.file(path));
+    await workspace.unsavedEdits.reopen(folder);
+    // These wait for the cluster, and the playground must not wait for them.
+    if (hasOwnCluster) void this.#reopenObjects(objects, paths.at(-1));
+  }
+
+  async #reopenObjects({ uris, isInFront }: OpenObjects, frontFile: string | undefined): Promise<void> {
+    if (uris.length === 0) return;
+    await this.#app().clusterIsBack;
+    for (const uri of uris) if (this.#place === 'playground') await this.#reopen(Uri.parse(uri));
+    if (!isInFront && frontFile !== undefined && this.#place === 'playground') await this.#reopen(Uri.file(frontFile));
+  }
+
+  async #reopen(uri: Uri): Promise<void> {
+    await this.#shell.workspace.editors.show(uri, { preview: false, preserveFocus: true }).catch(() => undefined);
   }
 
   /** Closes what belongs to another place, or to another lesson. */
@@ -300,5 +329,7 @@ export class Places {
       OPEN_FILES,
       uris.filter(({ scheme, path }) => scheme === 'file' && path.startsWith(`${WORKSPACE}/`)).map(({ path }) => path),
     );
+    const objects: OpenObjects = { uris: uris.filter(showsObject).map(String), isInFront: uris.slice(-1).some(showsObject) };
+    void this.#memory.update(OPEN_OBJECTS, objects);
   }
 }

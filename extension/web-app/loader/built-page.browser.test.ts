@@ -29,7 +29,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
 test('neither the page nor its frames and workers can ask a second server over plain HTTP', needsPage, async () => {
   const other = await serveSite();
   onTestFinished(() => other.close());
-  const { page } = await ready(openPage('#playground'));
+  const { page } = await ready(openPage('#/playground'));
   const request = `fetch('${other.url}', { mode: 'no-cors' }).then(() => 'sent', () => 'refused')`;
   const places: { evaluate(code: string): Promise<unknown> }[] = [...page.frames(), ...page.workers()];
   expect(places.length).toBeGreaterThan(2);

@@ -26,7 +26,7 @@ test.each(['server', 'disk'])('lesson 1 passes in WebKit, with the page from a %
 test('the page from a disk saves a session in WebKit, and opens it again', needsWebKit, async () => {
   const site = await serveSite();
   onTestFinished(() => site.close());
-  const tab = await openWebKit(`${site.singleFileUrl}#playground`, 'out/screenshots/webkit/session.png');
+  const tab = await openWebKit(`${site.singleFileUrl}#/playground`, 'out/screenshots/webkit/session.png');
   await tab.until({ css: '.xterm-rows', text: '$' });
   await tab.run(uploadLastDownload);
   for (const [command, text] of Object.entries({ 'Save Session': 'session.kubelab', 'Open a Session': 'matches its recorded hash' })) {

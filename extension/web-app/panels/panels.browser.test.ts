@@ -16,7 +16,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
   const article = path.join(folder, 'article.html');
   await writeFile(
     article,
-    `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#lesson=lessons/first-pod"></iframe>`,
+    `<iframe sandbox="allow-scripts" width="1340" height="740" src="${(await site()).singleFileUrl}#/lesson/first-pod"></iframe>`,
   );
   const tab = await openPage(pathToFileURL(article).href, { reducedMotion: 'no-preference' });
   const page = tab.page.frameLocator('iframe');
@@ -58,7 +58,7 @@ test('a lesson with its forms, both pictures, a rehearsal and an exam open in a 
 });
 
 test('the card of a request cuts no long button, and the tree says "now" once beside the past', needsPage, async () => {
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   const name = 'product-catalog-of-the-whole-shop';
   await tab.type(
     `kubectl run ${name} --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod --all; kubelab packet http://${name}s --from pod/${name}`,

@@ -15,6 +15,7 @@ import { FrameView } from './frame-view.ts';
 type Place = api.ViewColumn | { readonly preserveFocus?: boolean };
 
 const VIEW_STATE = 'page.clusterView';
+const HAS_APP_PAGE = 'page.hasAppPage';
 
 export class Panels {
   readonly #memory: api.Memento;
@@ -54,6 +55,7 @@ export class Panels {
     });
     this.#open.set(type, panel);
     if (isWork) this.#followWork(type, panel);
+    if (type === appPageType) this.#rememberAppPage(panel);
     panel.onDidDispose(() => {
       this.#open.delete(type);
       this.#closes.fire(type);
@@ -83,6 +85,16 @@ export class Panels {
   async restore(type: string, title: string): Promise<void> {
     if (this.#open.has(type)) return;
     await this.#serializers.get(type)?.deserializeWebviewPanel(this.create(type, title, {}) as unknown as api.WebviewPanel, undefined);
+  }
+
+  /** Opens the application's page again if it was open before a reload. */
+  async restoreAppPage(): Promise<void> {
+    if (this.#memory.get(HAS_APP_PAGE) === true) await this.restore(appPageType, 'App');
+  }
+
+  #rememberAppPage(panel: Panel): void {
+    void this.#memory.update(HAS_APP_PAGE, true);
+    panel.onDidDispose(() => void this.#memory.update(HAS_APP_PAGE, false));
   }
 
   #followWork(type: string, panel: Panel): void {

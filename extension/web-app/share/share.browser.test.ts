@@ -22,7 +22,7 @@ async function expectObject(tab: PageTab, name: string): Promise<void> {
 }
 
 test('Share warns of a Secret, and its file opens the cluster', needsPage, async () => {
-  const tab = await ready(openPage('#playground', { colorScheme: 'dark' }));
+  const tab = await ready(openPage('#/playground', { colorScheme: 'dark' }));
   await tab.apply();
   await tab.type('kubectl create secret generic db; kubectl wait --for=condition=Available deploy --all');
   await tab.untilTerminalShows(/condition met.*\$/);

@@ -23,9 +23,15 @@ async function fillProfile(context: BrowserContext, url: string, sample: ReturnT
   await blank.close();
 }
 
-test('all that 0.9.0 stored opens: progress, a running exam, work for hand-ins, and clusters with their history', needsPage, async () => {
+/** The history must be replayed or repeated. If both fail, the message says that only the stored state has opened. */
+async function continueWithHistory(tab: PageTab, bookmark: string): Promise<void> {
+  await runCommand(tab, 'Continue from a Bookmark', bookmark);
+  expect(await message(tab, `continues from “${bookmark}”`).innerText()).not.toMatch(/stored state|Missing/);
+}
+
+test.for(['0.9.0', '0.39.0'])('all that %s stored opens: progress, a running exam, hand-ins and bookmarks', needsPage, async (release) => {
   // The parts of the long life made this sample, and `model` is what they expected then.
-  const sample = browserStorage('0.9.0') as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
+  const sample = browserStorage(release) as ReturnType<typeof browserStorage> & { model: Model; leftLesson: Desk };
   const { folder, url } = await testProfile();
   const context = await openChromiumProfile(folder);
   onTestFinished(() => context.close());
@@ -40,8 +46,7 @@ test('all that 0.9.0 stored opens: progress, a running exam, work for hand-ins, 
   await learner.compareDesk();
   await learner.openPlayground();
   const tab = new PageTab(context.pages()[0] as Page);
-  await runCommand(tab, 'Continue from a Bookmark', 'between');
-  expect(await message(tab, 'continues from “between”').innerText()).not.toContain('without its history');
+  await continueWithHistory(tab, 'between');
   expect(await learner.run('kubectl get configmaps -o name | grep note')).toEqual(['configmap/note-100']);
 });
 
@@ -60,10 +65,10 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
   await tab.untilTerminalShows('workspace $');
   await tab.type('cat first-app.yaml; kubectl get configmaps -o name');
   await tab.untilTerminalShows(/grüß dich.*configmap\/after.*configmap\/before/);
-  await runCommand(tab, 'Continue from a Bookmark', 'between');
-  expect((await message(tab, 'continues from “between”').innerText()).includes('without its history')).toBe(false);
-  await tab.type('kubectl get configmap after');
+  await continueWithHistory(tab, 'between');
+  await tab.type('clear; kubectl get configmaps before after -o name');
   await tab.untilTerminalShows('"after" not found');
+  await tab.untilTerminalShows('configmap/before');
 
   await goTo(tab, 'Home');
   await tab.home.getByRole('link', { name: 'Continue' }).click();
@@ -73,7 +78,7 @@ test('a running exam, the playground with its bookmark, and a lesson continue af
 });
 
 test('a session from over a year ago opens as a working cluster, and can be saved again', needsPage, async () => {
-  const tab = await ready(openPage('#playground', { reducedMotion: 'reduce' }));
+  const tab = await ready(openPage('#/playground', { reducedMotion: 'reduce' }));
   await upload(tab, { 'old.kubelab': readFileSync(samplePath('old-certificates.kubelab')) }, () => runCommand(tab, 'Open a Session File'));
   await message(tab, 'certificates').waitFor();
   await tab.type('ssh control-plane kubectl create configmap new');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished, test } from 'vitest';
 import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
-import { readProgressFile } from '../../home/progress-file.ts';
+import { readProgressFile } from '../../lessons/transfer/progress-file.ts';
 import { emptyModel, Learner } from '../../test/life/learner.ts';
 import { testProfile } from '../../test/life/test-profile.ts';
 import { PageTab, TIMEOUT_MS } from '../../test/web-app/driver.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { useBrowserStorage } from '../../../lab-cluster/testing/browser-storage.ts';
 import { workspaceKeys } from '../../home/saved-learner.ts';
-import type { ProgressStore } from '../../lessons/progress-store.ts';
+import type { Course } from '../../lessons/course.ts';
 import { noRecord, progressData } from '../../lessons/saved-progress.ts';
 import { FileTree } from '../files/file-tree.ts';
 import type { Shell } from '../shell.ts';
@@ -198,7 +198,10 @@ test('asks for lasting storage after each passed lesson, and advises a copy once
   const shell = { storage: await openStorage('browser', ''), messages: { show: () => events.push('advises') } };
   protectProgress(
     shell as unknown as Shell,
-    { records, onChange: changes.event, exportFile: () => events.push('exports') } as unknown as ProgressStore,
+    {
+      progress: { records, onChange: changes.event },
+      homework: { transfer: { exportFile: () => events.push('exports') } },
+    } as unknown as Course,
   );
   for (const isFinished of [true, false, true, true]) {
     records.set(records.size, { isFinished });

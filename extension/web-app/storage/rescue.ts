@@ -1,16 +1,16 @@
 // The buttons of the banner about a failed storage: export all that this tab has, and discard what cannot be read.
 import { strToU8, zipSync } from 'fflate/browser';
-import type { ProgressStore } from '../../lessons/progress-store.ts';
+import type { ProgressTransfer } from '../../lessons/transfer/progress-transfer.ts';
 import { askQuestion } from '../dialogs/dialog.ts';
 import type { Entry } from '../files/file-tree.ts';
 import { download } from '../files/transfers.ts';
 import type { Shell } from '../shell.ts';
 import { namesOf } from './storage-problem.ts';
 
-export function addRescueCommands({ commands, messages, workspace, storage: { store } }: Shell, progress: ProgressStore): void {
+export function addRescueCommands({ commands, messages, workspace, storage: { store } }: Shell, transfer: ProgressTransfer): void {
   commands.register('kubelab.page.exportWork', async () => {
     workspace.documents.saveFiles();
-    const files: Record<string, Uint8Array> = { 'kubelab-progress.json': strToU8(await progress.fileText()) };
+    const files: Record<string, Uint8Array> = { 'kubelab-progress.json': strToU8(await transfer.fileText()) };
     for (const path of store.keys('/')) {
       const { bytes } = store.get(path) as Entry;
       if (bytes !== undefined) files[path.slice(1)] = bytes;

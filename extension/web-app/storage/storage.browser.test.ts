@@ -1,15 +1,16 @@
 // Tests in Chromium what the page keeps: over a reload, between two tabs, and with a full or blocked storage.
 import { randomBytes } from 'node:crypto';
-import { expect, test } from 'vitest';
+import type { Locator } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { openChromiumProfile } from '../../../scripts/lib/chromium.mjs';
 import { progressData, readProgress, type Records } from '../../lessons/saved-progress.ts';
-import { PageTab } from '../../test/web-app/driver.ts';
+import { testProfile } from '../../test/life/test-profile.ts';
+import { PageTab, TIMEOUT_MS } from '../../test/web-app/driver.ts';
 import { button, chooseForFile, downloaded, fileNames, message, ready, runCommand, upload } from '../../test/web-app/file-steps.ts';
 import { needsPage, usePage } from '../../test/web-app/page-tests.ts';
 
 const { openPage, profile, site } = usePage();
-const LESSON_2 = '#lesson=lessons/first-pod';
-/** The copy for offline use would take a part of the quota, at a moment that a test cannot choose. */
-const NO_OFFLINE_COPY = { serviceWorkers: 'block' } as const;
+const LESSON_2 = '#/lesson/first-pod';
 
 async function exportProgress(tab: PageTab): Promise<Records> {
   const { name, text } = await downloaded(tab, () => runCommand(tab, 'Export Course Progress'));
@@ -20,7 +21,7 @@ async function exportProgress(tab: PageTab): Promise<Records> {
 async function importProgress(tab: PageTab, id: string): Promise<void> {
   const text = JSON.stringify(progressData(new Map([[id, { isFinished: true, task: 0, doneTasks: [0] }]])));
   await upload(tab, { 'progress.json': text }, () => runCommand(tab, 'Import Course Progress'));
-  await message(tab, 'was added to yours').waitFor();
+  await message(tab, 'Loaded your progress').waitFor();
 }
 
 test('the single file keeps progress and the last keystroke over a reload, and asks no server', needsPage, async () => {
@@ -31,7 +32,7 @@ test('the single file keeps progress and the last keystroke over a reload, and a
   await tab.home.getByRole('link', { name: 'Start lesson 1' }).click();
   await tab.press('Run kubectl get nodes');
   await tab.press('Next task');
-  await tab.page.goto(`${singleFileUrl}#playground`);
+  await tab.page.goto(`${singleFileUrl}#/playground`);
   await (await ready(tab)).editor.pressSequentially('# größe');
   await tab.page.reload();
   expect(await (await ready(tab)).editorText()).toMatch(/^# größe/);
@@ -40,9 +41,96 @@ test('the single file keeps progress and the last keystroke over a reload, and a
   expect(tab.errors).toEqual([]);
 });
 
+test('the App, Describe and Edit tabs and a log terminal come back after a reload', needsPage, async () => {
+  const tab = await ready(openPage('#/playground'));
+  const { page } = tab;
+  const answerer = page.frameLocator('iframe[title^=App]').getByText('answered by');
+  await tab.apply();
+  await button(tab, '3/3 ready').waitFor();
+  await runCommand(tab, 'Follow Logs', 'web-');
+  await runCommand(tab, 'Edit', 'Deployment');
+  await expect.poll(() => tab.editorText()).toContain('Saving updates it');
+  await runCommand(tab, 'Describe', 'Deployment');
+  await expect.poll(() => tab.editorText()).toContain('CreationTimestamp');
+  await runCommand(tab, 'Open My App');
+  await answerer.waitFor();
+  await page.reload();
+  await answerer.waitFor();
+  await expect.poll(() => tab.editorText()).toContain('CreationTimestamp');
+  await page.getByRole('tab', { name: 'Logs: web-' }).waitFor();
+  await page.getByRole('group', { name: 'Open files' }).getByText('web.deployment.yaml').click();
+  await expect.poll(() => tab.editorText()).toContain('Saving updates it');
+  expect(tab.errors).toEqual([]);
+});
+
+/** Creates a ConfigMap, and changes its colour from red to blue in an Edit tab, without saving. */
+async function editPaint(tab: PageTab): Promise<void> {
+  await tab.type('kubectl create configmap paint --from-literal colour=red');
+  await tab.untilTerminalShows('paint created');
+  await runCommand(tab, 'Edit', 'paint');
+  await expect.poll(() => tab.editorText()).toContain('colour: red');
+  await tab.replaceText((await tab.copyText()).replace('colour: red', 'colour: blue'));
+}
+
+function unsavedMark({ pane }: PageTab): Locator {
+  return pane.getByRole('img', { name: 'Unsaved changes' });
+}
+
+async function reloadWithEdit(tab: PageTab): Promise<void> {
+  await tab.page.reload();
+  await unsavedMark(tab).waitFor();
+  await expect.poll(() => tab.editorText()).toContain('colour: blue');
+}
+
+test.each([
+  ['the playground', '#/playground'],
+  ['a lesson', LESSON_2],
+])('an unsaved edit comes back after two reloads in %s, and only Save sends it', needsPage, async (_, address) => {
+  const tab = await ready(openPage(address));
+  await editPaint(tab);
+  await reloadWithEdit(tab);
+  await reloadWithEdit(tab);
+  await tab.type("kubectl get configmap paint -o jsonpath='before: {.data.colour}'");
+  await tab.untilTerminalShows('before: red');
+  await button(tab, 'Save').click();
+  await unsavedMark(tab).waitFor({ state: 'detached' });
+  await tab.page.reload();
+  await tab.type("kubectl get configmap paint -o jsonpath='after: {.data.colour}'");
+  await tab.untilTerminalShows('after: blue');
+  expect([await unsavedMark(tab).count(), tab.errors]).toEqual([0, []]);
+});
+
+test('a restored edit conflicts with a newer object, and both changes can be kept', needsPage, async () => {
+  const tab = await ready(openPage('#/playground'));
+  await editPaint(tab);
+  await tab.type('kubectl label configmap paint size=large');
+  await tab.untilTerminalShows('paint labeled');
+  await reloadWithEdit(tab);
+  await button(tab, 'Save').click();
+  await button(tab, 'Keep Both Changes').click();
+  await unsavedMark(tab).first().waitFor({ state: 'detached' });
+  await tab.type("kubectl get configmap paint -o jsonpath='{.data.colour} and {.metadata.labels.size}'");
+  await tab.untilTerminalShows('blue and large');
+  expect(tab.errors).toEqual([]);
+});
+
+test('an unsaved edit comes back although its object is gone, and stays closed once it is discarded', needsPage, async () => {
+  const tab = await ready(openPage('#/playground'));
+  await editPaint(tab);
+  await tab.type('kubectl delete configmap paint');
+  await tab.untilTerminalShows('deleted');
+  await reloadWithEdit(tab);
+  await button(tab, 'Close paint.configmap.yaml').click();
+  await button(tab, 'Discard Them').click();
+  await unsavedMark(tab).waitFor({ state: 'detached' });
+  await tab.page.reload();
+  await ready(tab);
+  expect(await tab.pane.locator('.file-name').allInnerTexts()).toEqual(['first-app.yaml']);
+});
+
 test('two tabs see the edits of each other, and lose neither a file nor progress when they write at once', needsPage, async () => {
-  const first = await ready(openPage('#playground'));
-  const second = await openPage('#playground');
+  const first = await ready(openPage('#/playground'));
+  const second = await openPage('#/playground');
   await second.openFile('first-app.yaml');
   await first.replaceText('# shared');
   await expect.poll(() => second.editorText()).toBe('# shared');
@@ -82,7 +170,7 @@ test.each([
 
 test('says that the storage is blocked, and works in memory', needsPage, async () => {
   await (await profile()).addInitScript("IDBFactory.prototype.open = () => { throw new DOMException('denied', 'SecurityError') };");
-  const tab = await ready(openPage('#playground'));
+  const tab = await ready(openPage('#/playground'));
   expect(await tab.page.locator('.top-problem').innerText()).toContain('This browser does not let the page save anything');
   await tab.replaceText('kept in memory\n');
   await tab.type('cat first-app.yaml');
@@ -90,13 +178,18 @@ test('says that the storage is blocked, and works in memory', needsPage, async (
 });
 
 test('a deletion makes room for a change that did not fit', needsPage, async () => {
-  const { url } = await site();
-  const context = await profile(NO_OFFLINE_COPY);
+  // The other tests use private profiles. In those, Chromium 150 goes on counting a deleted value against the quota.
+  const { folder, url } = await testProfile();
+  const context = await openChromiumProfile(folder);
+  onTestFinished(() => context.close());
+  context.setDefaultTimeout(TIMEOUT_MS);
+  // The copy for offline use would take a part of the quota, at a moment that a test cannot choose.
+  await context.addInitScript('delete Navigator.prototype.serviceWorker');
   const tab = new PageTab(await context.newPage());
   const browser = await context.newCDPSession(tab.page);
   const { origin } = new URL(url);
   await browser.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 5_000_000 });
-  await tab.page.goto(`${url}#playground`);
+  await tab.page.goto(`${url}#/playground`);
   await upload(await ready(tab), { 'large.bin': randomBytes(4_000_000) });
   await expect
     .poll(async () => (await browser.send('Storage.getUsageAndQuota', { origin })).usage, { timeout: 60_000 })

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { causeNamed, meaningOf, namesIn, showsAs, topics, usualOriginOf } from './catalogue.ts';
 import type { CauseEntry, Report } from './entry.ts';
+import { migrateIgnoredCauses } from '../../migrations/retired-causes.ts';
 import { isIgnorable } from './ignored.ts';
 
 /** Each paragraph has a report, and the names that scripts and configs may rely on. Never remove a name from this file. */
@@ -21,7 +22,8 @@ test.each(published.filter(({ report }) => report !== 'retired'))('$report keeps
 test('a config may still name each retired reason', () => {
   const retired = published.find(({ report }) => report === 'retired')?.names ?? [];
   expect(retired.length).toBeGreaterThan(0);
-  expect(retired.filter((name) => !isIgnorable(name))).toEqual([]);
+  const { ignore } = migrateIgnoredCauses({ try: { ignore: retired } }).try;
+  expect(ignore.filter((name) => !isIgnorable(name))).toEqual([]);
 });
 
 test('no name belongs to two entries', () => {

@@ -41,7 +41,7 @@ test('a name covers only itself, its other name, and one narrower cause', () => 
 test.each([
   ['a warning', 'missing-key', true],
   ['the reason of an effect', 'immutable-field', true],
-  ['a retired reason', 'claim-resized', true],
+  ['a retired reason', 'claim-resized', false],
   ['a remark', 'dead-machine', false],
   ['a name that only "why" prints', 'port-closed', false],
   ['a property of every object', 'constructor', false],

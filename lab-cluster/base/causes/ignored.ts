@@ -3,30 +3,12 @@ import { causeNamed, namesIn } from './catalogue.ts';
 
 const IGNORABLE = ['check', 'chart', 'gitops', 'test', 'effect'] as const;
 
-/** No rule gives these reasons any more. A config may still name them. */
-const RETIRED_NAMES = [
-  'backup-stopped',
-  'bootstrap-ignored',
-  'claim-blocks-wave',
-  'claim-resized',
-  'claim-unchanged',
-  'data-removed',
-  'definition-comes-later',
-  'memory-lowered',
-  'objects-renamed',
-  'owner-deleted',
-  'password-kept',
-  'strategy-conflict',
-  'value-ignored',
-  'workload-replaced',
-];
-
 /** All that `--ignore` and `# kubelab-ignore` take. */
 export const ignorableNames: readonly string[] = namesIn(...IGNORABLE);
 
 /** `--ignore` also takes the reason of an effect. */
 export function isIgnorable(name: string): boolean {
-  return causeNamed(name, ...IGNORABLE, 'change') !== undefined || RETIRED_NAMES.includes(name);
+  return causeNamed(name, ...IGNORABLE, 'change') !== undefined;
 }
 
 /** Whether a user who ignores `written` means `name`, too. A cause can have one name in `check` and another in `test`. */

@@ -1,5 +1,5 @@
 // Checks the bytes of protobuf's wire format in both directions.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexOf } from '../text/byte-text.ts';
 import { Malformed, readFields, readPacked, type Varint } from './wire-reader.ts';
@@ -30,12 +30,12 @@ test.each([
   expect(read(`08${digits}`)).toEqual([[1, 'varint', value]]);
 });
 
-test('any number of 64 bits is read back, in any field', () => {
+test('any number of 64 bits is read back, in any field', async () => {
   const readsBack = fc.property(fc.integer({ min: 1, max: 2 ** 29 - 1 }), fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), (field, value) => {
     const fields = read(hexOf(new WireWriter().integer(field, value).bytes));
     expect(fields.map(([number, , found]) => [number, BigInt(found)])).toEqual([[field, value]]);
   });
-  fc.assert(readsBack, { seed: 1 });
+  await fc.assert(readsBack, { seed: 1 });
 });
 
 test.each([

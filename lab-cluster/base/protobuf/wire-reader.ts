@@ -13,8 +13,7 @@ export type Varint = number | bigint;
 type Source = Uint8Array | string;
 
 export type WireValue<Bytes extends Source = Uint8Array> =
-  | { readonly wire: 'varint'; readonly value: Varint }
-  | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Bytes };
+  { readonly wire: 'varint'; readonly value: Varint } | { readonly wire: 'fixed64' | 'fixed32' | 'bytes'; readonly bytes: Bytes };
 
 /** Calls `field` for every field of a message, in the order they came. `name` is that of the message, for errors. */
 export function readFields<Bytes extends Source>(

@@ -2,7 +2,7 @@
 import { parseDateMs } from './parse-date.ts';
 
 /** The default date at virtual time 0: 2026-01-01T00:00:00Z, in milliseconds since 1970. */
-const DEFAULT_START_MS = Date.UTC(2026, 0, 1);
+export const DEFAULT_START_MS = Date.UTC(2026, 0, 1);
 const TEXT_LIMIT = 64;
 
 /** From `fromUs` on, virtual time 0 has the date `originMs`, in milliseconds since 1970. */
@@ -65,7 +65,7 @@ export class Calendar {
     const dateUs = dateOf(time);
     // Binary search: a cluster that runs for days may have a stretch for each second.
     let at = 0;
-    for (let end = this.#stretches.length; end - at > 1; ) {
+    for (let end = this.#stretches.length; end - at > 1;) {
       const middle = (at + end) >> 1;
       const { fromUs, originMs } = this.#stretches[middle] as Stretch;
       if (dateUs - originMs * 1000 >= wholeSecond(fromUs)) at = middle;

@@ -11,7 +11,7 @@ export interface Machine {
 }
 
 /** Reads a named slot of a machine's disk or kernel state. Creates it with `make` when it does not exist. */
-export function slot<T>(store: Map<string, unknown>, name: string, make: () => T): T {
+export function slot<T, Key = string>(store: Map<Key, unknown>, name: Key, make: () => T): T {
   const known = store.get(name);
   if (known !== undefined) return known as T;
   const made = make();

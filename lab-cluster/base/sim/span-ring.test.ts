@@ -70,8 +70,8 @@ test('ending a span twice is a bug, unless the trace has dropped it', () => {
   expect([trace.oldest, trace.get(2), trace.get(4)?.id, trace.get(8194)?.endUs]).toEqual([4, undefined, 4, -1]);
 });
 
-test('the hash of all spans depends on each fact of a span', () => {
-  const usual = { atUs: 1, component: 'c', verb: 'v', object: 'o', cause: 0, endUs: 2, code: 0, revision: 0 };
+test('the hash depends on each fact of an effect', () => {
+  const usual = { atUs: 1, component: 'c', verb: 'v', object: 'o', endUs: 2, code: 0, revision: 0 };
   const changes = [
     {},
     { atUs: 2 },
@@ -79,15 +79,14 @@ test('the hash of all spans depends on each fact of a span', () => {
     { component: 'd' },
     { verb: 'w' },
     { object: 'p' },
-    { cause: 2 },
     { endUs: 3 },
     { code: 1 },
     { revision: 1 },
   ];
   const hashes = changes.map((change) => {
-    const { atUs, component, verb, object, cause, endUs, code, revision } = { ...usual, ...change };
-    const trace = Object.assign(new TraceStore(1, 1), { hashesAllSpans: true });
-    trace.end(endUs, trace.start(atUs, new Lane(component, ''), 'sync', { span: cause, background: false }, { verb, object }), {
+    const { atUs, component, verb, object, endUs, code, revision } = { ...usual, ...change };
+    const trace = new TraceStore(1, 1);
+    trace.end(endUs, trace.start(atUs, new Lane(component, ''), 'serve', { span: 0, background: false }, { verb, object }), {
       code,
       revision,
     });

@@ -42,8 +42,8 @@ test('the hash covers spans that were dropped', () => {
   expect(run('one')).not.toBe(run('other'));
 });
 
-function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, facts = {}, input = 'apply', hashesAllSpans = false }): string {
-  const trace = Object.assign(new TraceStore(4096, 4096), { hashesAllSpans });
+function hashOfPull({ explanations = 0, atUs = 5, verb = 'pull', code = 0, facts = {}, input = 'apply' }): string {
+  const trace = new TraceStore(4096, 4096);
   let cause = trace.start(0, LANE, 'input', CAUSE, { verb: input });
   const explain = (): void => {
     for (let count = 0; count < explanations; count++) trace.end(1, (cause = trace.start(1, LANE, 'decide', cause, { verb: 'probe' })), {});
@@ -61,8 +61,4 @@ test.each([{ explanations: 1 }, { explanations: 9000 }, { facts: { bytes: 1 } },
 
 test.each([{ atUs: 6 }, { verb: 'stop' }, { code: 1 }])('the hash notices an effect with %o', (change) => {
   expect(hashOfPull(change)).not.toBe(hashOfPull({}));
-});
-
-test('the hash of all spans notices an explanation', () => {
-  expect(hashOfPull({ hashesAllSpans: true, explanations: 1 })).not.toBe(hashOfPull({ hashesAllSpans: true }));
 });

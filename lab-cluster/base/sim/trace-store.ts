@@ -32,8 +32,6 @@ const NAME_SLOTS = 8192;
  * Foreground spans have even numbers, background spans odd ones.
  */
 export class TraceStore {
-  /** Whether the hash also covers causes and the spans that only explain. Set it before the first span. */
-  hashesAllSpans = false;
   /** The rings cannot tell the kind of a span that they have dropped, and their sizes must not change the hash. */
   readonly #openEffects = new Set<SpanId>();
   readonly #foreground: SpanRing;
@@ -67,11 +65,7 @@ export class TraceStore {
     const activity = lane.activity(fields.verb);
     const number = ring.append(nowUs, activity, KINDS.indexOf(kind), cause.span, this.#sharedName(object, hash), cause.causes);
     const span = number * 2 + (background ? 1 : 0) + 2;
-    if (this.hashesAllSpans) {
-      this.#mix(nowUs);
-      this.#mix(activity.hash);
-      this.#mix(hash ^ cause.span);
-    } else if (EFFECTS.has(kind)) {
+    if (EFFECTS.has(kind)) {
       this.#openEffects.add(span);
       this.#mix(nowUs);
       // The verb and object of an input are our own words for it.
@@ -84,8 +78,7 @@ export class TraceStore {
     const ring = span.background ? this.#background : this.#foreground;
     const ended = ring.finish((span.span - 2) >>> 1, nowUs, fields);
     invariant(ended, () => `span ${span.span} ended twice`);
-    if (this.hashesAllSpans) this.#mix(span.span);
-    else if (!this.#openEffects.delete(span.span)) return;
+    if (!this.#openEffects.delete(span.span)) return;
     this.#mix(nowUs);
     this.#mix(((fields.code ?? 0) << 20) ^ (fields.revision ?? 0));
   }

@@ -1,5 +1,5 @@
 // Compares base64, base64url and base32 with the vectors of RFC 4648 and with Node.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { base32 } from './base32.ts';
 import {
@@ -29,13 +29,13 @@ test.each([
 });
 
 describe('base64', () => {
-  test('agrees with Node for any bytes', () => {
+  test('agrees with Node for any bytes', async () => {
     const agrees = fc.property(fc.uint8Array({ maxLength: 200, size: 'max' }), (bytes) => {
       const [encoded, latin] = [Buffer.from(bytes).toString('base64'), Buffer.from(bytes).toString('latin1')];
       expect([base64Of(bytes), base64Of([...bytes]), base64OfLatin(latin)]).toEqual([encoded, encoded, encoded]);
       expect([bytesOfBase64(encoded), latinOfBase64(encoded), decodedLength(encoded)]).toEqual([[...bytes], latin, bytes.length]);
     });
-    fc.assert(agrees, { seed: 1 });
+    await fc.assert(agrees, { seed: 1 });
   });
 
   test('handles more bytes than a call can have arguments', () => {
@@ -79,12 +79,12 @@ describe('base64', () => {
 });
 
 describe('base64url', () => {
-  test('agrees with Node for any text, and reads it back', () => {
+  test('agrees with Node for any text, and reads it back', async () => {
     const agrees = fc.property(fc.string({ unit: fc.constantFrom('a', '?', '>', '~', '%', '\n', 'ü', '✓', '🚢') }), (text) => {
       const encoded = Buffer.from(text).toString('base64url');
       expect([base64Url(text), fromBase64Url(encoded)]).toEqual([encoded, text]);
     });
-    fc.assert(agrees, { seed: 1, examples: [['100% ???>>>']] });
+    await fc.assert(agrees, { seed: 1, examples: [['100% ???>>>']] });
   });
 
   test.each(['Zg==', 'a+b9', 'a/b9', 'Zm 9v'])('rejects %j', (text) => {

@@ -1,5 +1,5 @@
 // Checks the reading of durations in Go's grammar and in dialects, and their printing.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type DurationDialect, goDuration, parseDuration, parseDurationIn, parseDurationMs } from './duration.ts';
 
@@ -89,11 +89,11 @@ describe('goDuration', () => {
     expect(goDuration(ms)).toBe(text);
   });
 
-  test('prints what parseDurationMs reads back', () => {
+  test('prints what parseDurationMs reads back', async () => {
     const readsBack = fc.property(fc.integer({ min: -1e9, max: 1e9 }), (ms) => {
       expect(parseDurationMs(goDuration(ms))).toBeCloseTo(ms, 5);
     });
-    fc.assert(readsBack, { seed: 1 });
+    await fc.assert(readsBack, { seed: 1 });
   });
 });
 

@@ -1,6 +1,6 @@
 // Checks the parsing, printing and classes of IP addresses and ranges.
 import { isIPv6 } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type Cidr,
@@ -63,14 +63,14 @@ describe('addresses', () => {
     expect([parseIpv4('10.20.30.40'), isIpv4('10.20.30.40'), isIpv4('::ffff:10.20.30.40')]).toEqual([[10, 20, 30, 40], true, false]);
   });
 
-  test('any IPv6 address is printed as in a URL, and read back', () => {
+  test('any IPv6 address is printed as in a URL, and read back', async () => {
     const groups = fc.array(fc.constantFrom('0', '0', '1', 'ab0', 'fffe'), { minLength: 8, maxLength: 8 });
     const agrees = fc.property(groups, (parts) => {
       const text = parts.join(':');
       const printed = printIp(ip(text));
       expect([`[${printed}]`, isIPv6(printed), ip(printed)]).toEqual([new URL(`ws://[${text}]`).hostname, true, ip(text)]);
     });
-    fc.assert(agrees, { seed: 1 });
+    await fc.assert(agrees, { seed: 1 });
   });
 
   test.each([

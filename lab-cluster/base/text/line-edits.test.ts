@@ -1,5 +1,5 @@
 // Checks that the edits between two lists of lines are right and as short as possible.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findEdits } from './line-edits.ts';
 
@@ -29,7 +29,7 @@ function distance([first, ...before]: readonly string[], after: readonly string[
   return Math.min(1 + distance(before, after), at < 0 ? Number.POSITIVE_INFINITY : at + distance(before, after.slice(at + 1)));
 }
 
-test('the edits lead to the second list with the fewest changes', () => {
+test('the edits lead to the second list with the fewest changes', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 9 });
   const isShortest = fc.property(lines, lines, (before, after) => {
     const edits = findEdits(before, after);
@@ -40,7 +40,7 @@ test('the edits lead to the second list with the fewest changes', () => {
     expect(edited).toEqual(after);
     expect(edits.reduce((sum, { from, to, newFrom, newTo }) => sum + to - from + newTo - newFrom, 0)).toBe(distance(before, after));
   });
-  fc.assert(isShortest, { seed: 1, numRuns: 300 });
+  await fc.assert(isShortest, { seed: 1, numRuns: 300 });
 });
 
 test('above 2,000 changes, all between the common start and end is one edit', () => {

@@ -46,7 +46,7 @@ export function continued(advice: Advice, words: string): Advice {
   return { ...advice, text: `${advice.text}${words}` as Warned };
 }
 
-/** `text` is another form of its text, such as one without the values of Secrets. */
+/** `text` is another form of its text, such as the one for files. */
 export function reworded({ harm }: Advice, text: string): Advice {
   return { harm, text: text as Warned };
 }

@@ -1,19 +1,19 @@
 // Compares UTF-8 and texts of bytes with Node.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromByteArray, hexOf, toByteArray } from './byte-text.ts';
 import { decodeUtf8, utf8Bytes, utf8ByteText, utf8Length, utf8Text } from './utf8.ts';
 
 const LIMITS = ['\0', '\x7f', '\x80', '\u07ff', '\u0800', '\ud7ff', '\ue000', '\uffff', '\u{10000}', '\u{10ffff}', '%41é'];
 
-test('any text is encoded as Node does it, and decoded again', () => {
+test('any text is encoded as Node does it, and decoded again', async () => {
   const code = fc.oneof(fc.nat(0x7f), fc.nat(0x7ff), fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }));
   const agrees = fc.property(fc.string({ unit: code.map((each) => String.fromCodePoint(each)) }), (text) => {
     const bytes = Buffer.from(text);
     expect([utf8Bytes(text), utf8Length(text), utf8ByteText(text)]).toEqual([[...bytes], bytes.length, bytes.toString('latin1')]);
     expect([decodeUtf8(bytes), utf8Text(bytes.toString('latin1'))]).toEqual([text, text]);
   });
-  fc.assert(agrees, { seed: 1, examples: LIMITS.map((text): [string] => [text]) });
+  await fc.assert(agrees, { seed: 1, examples: LIMITS.map((text): [string] => [text]) });
 });
 
 test.each([

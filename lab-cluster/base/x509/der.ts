@@ -22,7 +22,7 @@ export const TAG = {
 /** Splits `bytes` into the values it consists of. Undefined if one of them is incomplete. */
 export function elementsOf(bytes: Bytes): readonly Element[] | undefined {
   const elements: Element[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const element = elementAt(bytes, at);
     if (element === undefined) return undefined;
     elements.push(element);

@@ -6,6 +6,10 @@ import type { ImageCatalogue } from '../../components/node/images/image-catalogu
 export type EngineName = 'docker' | 'podman';
 
 export const CONTAINER_LISTS = { docker: '/var/lib/docker/containers.json', podman: '/var/lib/containers/containers.json' } as const;
+/** Each image is a file of this folder, named by its id. */
+export const IMAGE_FOLDERS = { docker: '/var/lib/docker/image', podman: '/var/lib/containers/storage' } as const;
+/** This file of the folder has the id for each full name. */
+export const IMAGE_NAMES_FILE = 'names.json';
 
 /** What the user's computer gives an engine. */
 export interface EngineHost {

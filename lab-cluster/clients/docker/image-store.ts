@@ -9,9 +9,8 @@ import { shortImageName } from '../../components/node/runtime/products/image-nam
 import { toBytes, toText } from '../../unix/bytes.ts';
 import { errorText } from '../../unix/files/error-text.ts';
 import type { Files } from '../../unix/files/files.ts';
-import { DAEMON, digits, EngineError, type EngineName } from './engine.ts';
+import { DAEMON, digits, EngineError, type EngineName, IMAGE_FOLDERS, IMAGE_NAMES_FILE } from './engine.ts';
 
-const FOLDERS = { docker: '/var/lib/docker/image', podman: '/var/lib/containers/storage' } as const;
 const MAX_IMAGES = 200;
 
 export interface StoredImage {
@@ -30,7 +29,7 @@ export class ImageStore {
   constructor(tool: EngineName, files: Files, known: Map<string, BuiltImage>) {
     this.#tool = tool;
     this.#files = files;
-    this.#folder = FOLDERS[tool];
+    this.#folder = IMAGE_FOLDERS[tool];
     this.#known = known;
   }
 
@@ -82,11 +81,11 @@ export class ImageStore {
       this.#write(digits(image.id), image);
       this.#known.set(image.id, image);
     }
-    this.#write('names.json', Object.fromEntries([...this.#names(), ...names.map((name) => [name, image.id] as const)]));
+    this.#write(IMAGE_NAMES_FILE, Object.fromEntries([...this.#names(), ...names.map((name) => [name, image.id] as const)]));
   }
 
   untag(name: string): void {
-    this.#write('names.json', Object.fromEntries([...this.#names()].filter(([each]) => each !== name)));
+    this.#write(IMAGE_NAMES_FILE, Object.fromEntries([...this.#names()].filter(([each]) => each !== name)));
   }
 
   remove({ id }: BuiltImage): void {
@@ -101,7 +100,7 @@ export class ImageStore {
   }
 
   #names(): ReadonlyMap<string, string> {
-    const names = this.#read('names.json');
+    const names = this.#read(IMAGE_NAMES_FILE);
     return new Map(Object.entries(isPlainObject(names) ? names : {}).map(([name, id]) => [name, String(id)]));
   }
 

@@ -9,7 +9,7 @@ import { threeWayMergePatch } from './json-merge-patch.ts';
 import { isFailure } from './kube-api.ts';
 import { missingAnnotationWarning } from './kubectl-words.ts';
 import { apiVersionOf, collectionPath, objectPath, type Resource, resourceByKind } from './resources.ts';
-import { type PatchOptions, threeWayPatch } from './three-way-patch.ts';
+import { threeWayPatch } from './three-way-patch.ts';
 import { isMap, type JsonMap, sortedJson } from './values.ts';
 
 export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -41,7 +41,7 @@ export function withoutVersion(manifest: object): object {
  * through `patchLocally`. `annotate` makes the object to send from the manifest.
  */
 export function* applyObject(
-  target: ApplyTarget & PatchOptions,
+  target: ApplyTarget,
   query: Readonly<Record<string, string>> | undefined,
   annotate: (manifest: JsonMap) => JsonMap = withLastApplied,
   patchLocally?: (object: JsonMap, type: 'merge' | 'strategic-merge', patch: JsonMap) => object,
@@ -67,7 +67,7 @@ export function* applyObject(
   const states = [parsedLastApplied(annotation), wanted, before as unknown as JsonMap] as const;
   // Simplified: a stock kubectl also sends strategic merge patches to an aggregated server that announces them.
   const isStrategic = resourceByKind(apiVersionOf(resource), resource.kind) !== undefined;
-  const patch = isStrategic ? threeWayPatch(resource.kind, ...states, target) : threeWayMergePatch(...states);
+  const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : threeWayMergePatch(...states);
   if (Object.keys(patch).length === 0) return { change: 'unchanged', before, after: before };
   const type = isStrategic ? 'strategic-merge' : 'merge';
   if (query === undefined) return { change: 'configured', before, after: patchLocally?.(states[2], type, patch) as KubeObject };

@@ -5,31 +5,15 @@ import { isEqual, isMap, type JsonMap } from './values.ts';
 
 type Patch = Record<string, unknown>;
 
-export interface PatchOptions {
-  /**
-   * List items with the same key are paired from the end, and the removal of one deletes all, as with the real tools.
-   * Simplified: only the installer of projects sets it. Saved histories replay the patches of the simulated kubectl and helm.
-   */
-  readonly pairsFromEnd?: boolean | undefined;
-}
-
-type Rules = PatchOptions & { readonly kind: string };
-
 /**
  * Returns the strategic merge patch that brings `live` to `wanted` and keeps fields that were never applied. Empty if nothing
  * differs.
  */
-export function threeWayPatch(
-  kind: string,
-  applied: JsonMap,
-  wanted: JsonMap,
-  live: JsonMap,
-  { pairsFromEnd }: PatchOptions = {},
-): JsonMap {
-  return diffMaps({ kind, pairsFromEnd }, [], applied, wanted, live);
+export function threeWayPatch(kind: string, applied: JsonMap, wanted: JsonMap, live: JsonMap): JsonMap {
+  return diffMaps(kind, [], applied, wanted, live);
 }
 
-function diffMaps(rules: Rules, path: readonly string[], applied: JsonMap, wanted: JsonMap, live: JsonMap): Patch {
+function diffMaps(kind: string, path: readonly string[], applied: JsonMap, wanted: JsonMap, live: JsonMap): Patch {
   const patch: Patch = {};
   for (const [key, value] of Object.entries(wanted)) {
     if (value === null) {
@@ -37,7 +21,7 @@ function diffMaps(rules: Rules, path: readonly string[], applied: JsonMap, wante
       if (live[key] !== undefined && live[key] !== null) patch[key] = null;
       continue;
     }
-    diffField(rules, [...path, key], patch, key, applied[key], value, live[key]);
+    diffField(kind, [...path, key], patch, key, applied[key], value, live[key]);
   }
   for (const key of Object.keys(applied)) {
     if (!Object.hasOwn(wanted, key) && live[key] !== undefined) patch[key] = null;
@@ -47,7 +31,7 @@ function diffMaps(rules: Rules, path: readonly string[], applied: JsonMap, wante
 }
 
 function diffField(
-  rules: Rules,
+  kind: string,
   path: readonly string[],
   patch: Patch,
   key: string,
@@ -56,19 +40,19 @@ function diffField(
   live: unknown,
 ): void {
   if (isMap(wanted) && isMap(live)) {
-    const inner = diffMaps(rules, path, isMap(applied) ? applied : {}, wanted, live);
+    const inner = diffMaps(kind, path, isMap(applied) ? applied : {}, wanted, live);
     if (Object.keys(inner).length > 0) patch[key] = inner;
     return;
   }
   if (Array.isArray(wanted) && Array.isArray(live)) {
-    diffLists(rules, path, patch, key, Array.isArray(applied) ? applied : [], wanted, live);
+    diffLists(kind, path, patch, key, Array.isArray(applied) ? applied : [], wanted, live);
     return;
   }
   if (!isEqual(wanted, live)) patch[key] = wanted;
 }
 
 function diffLists(
-  rules: Rules,
+  kind: string,
   path: readonly string[],
   patch: Patch,
   key: string,
@@ -80,17 +64,17 @@ function diffLists(
     diffSets(patch, key, applied, wanted, live);
     return;
   }
-  const mergeKey = mergeKeyOf(rules.kind, path);
+  const mergeKey = mergeKeyOf(kind, path);
   const mergeable = mergeKey !== undefined && [...applied, ...wanted, ...live].every((item) => isMap(item) && item[mergeKey] !== undefined);
   if (!mergeable) {
     if (!isEqual(wanted, live)) patch[key] = wanted;
     return;
   }
-  diffKeyedLists(rules, path, patch, key, mergeKey, applied as JsonMap[], wanted as JsonMap[], live as JsonMap[]);
+  diffKeyedLists(kind, path, patch, key, mergeKey, applied as JsonMap[], wanted as JsonMap[], live as JsonMap[]);
 }
 
 function diffKeyedLists(
-  rules: Rules,
+  kind: string,
   path: readonly string[],
   patch: Patch,
   key: string,
@@ -99,24 +83,24 @@ function diffKeyedLists(
   wanted: readonly JsonMap[],
   live: readonly JsonMap[],
 ): void {
-  const alike = (items: readonly JsonMap[], item: JsonMap) =>
-    (rules.pairsFromEnd ? items.toReversed() : items).filter((other) => other[mergeKey] === item[mergeKey]);
+  // As in the real tools, items with the same key are paired from the end, and the removal of one deletes all.
+  const alike = (items: readonly JsonMap[], item: JsonMap) => items.toReversed().filter((other) => other[mergeKey] === item[mergeKey]);
   const find = (items: readonly JsonMap[], item: JsonMap) => alike(items, item)[0];
   const changes: Patch[] = [];
   for (const [index, written] of wanted.entries()) {
     // Items with one key, such as port 53 for UDP and for TCP, are compared in pairs.
-    const place = rules.pairsFromEnd ? alike(wanted.slice(0, index), written).length : alike(wanted, written).indexOf(written);
+    const place = alike(wanted.slice(0, index), written).length;
     const item = alike(wanted, written)[place] ?? written;
     const present = alike(live, item)[place];
     if (present === undefined) {
       changes.push({ ...item });
       continue;
     }
-    const inner = diffMaps(rules, path, alike(applied, item)[place] ?? {}, item, present);
+    const inner = diffMaps(kind, path, alike(applied, item)[place] ?? {}, item, present);
     if (Object.keys(inner).length > 0) changes.push({ ...inner, [mergeKey]: item[mergeKey] });
   }
   for (const item of applied) {
-    const isRemoved = rules.pairsFromEnd ? alike(applied, item).indexOf(item) === alike(wanted, item).length : !find(wanted, item);
+    const isRemoved = alike(applied, item).indexOf(item) === alike(wanted, item).length;
     if (isRemoved && find(live, item)) changes.push({ $patch: 'delete', [mergeKey]: item[mergeKey] });
   }
   const order = wanted.map((item) => item[mergeKey]);

@@ -90,7 +90,7 @@ describe('in one cluster', { shuffle: false }, () => {
 
   test.each([
     ['stock', { 'kubectl-command': 'kubectl apply', 'kubectl-session': '0f8f-4c' }, 'apply 2 configmaps'],
-    ['earlier', { 'kubelab-file': '7 2 web.yaml' }, 'create web.yaml'],
+    ['simulated', { 'kubelab-action': '7||2||web.yaml' }, 'create web.yaml'],
   ])('joins the writes of a %s kubectl around those of another client', (name, headers, title) => {
     const path = '/api/v1/namespaces/default/configmaps';
     const added = addedBy(() => {

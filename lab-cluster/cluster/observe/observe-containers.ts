@@ -12,7 +12,7 @@ import { listeningSocketsAt } from '../../unix/sockets/machine-sockets.ts';
 import type { OpenPorts, RunningContainer } from '../../explain/judge/question.ts';
 import { isNoteOnOption } from '../../base/text/commands/ignored-note.ts';
 import { toText } from '../../unix/bytes.ts';
-import type { Unsimulated } from '../../unix/unsimulated.ts';
+import type { PlaceholderPorts, Unsimulated } from '../../unix/unsimulated.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
 import type { RunRecord } from '../../components/node/runtime/run-types.ts';
 
@@ -55,8 +55,15 @@ export function containersOf(kernel: Kernel, pod: Pod, untilUs: Micros): readonl
     const limits = facts.flatMap((fact) => (fact.type === 'feature' ? [toText(fact.text)] : []));
     const isPlaceholder = runsPlaceholder(found.record, facts);
     const recent = isProcess && state === 'running' ? printed(kernel, pod, found, untilUs - RECENT_US, untilUs) : [];
-    return [{ name, isPlaceholder, limits, recentLines: recent, env: variablesOf(found.record) }];
+    const placeholderPorts = placeholderPortsOf(found, facts);
+    return [{ name, isPlaceholder, placeholderPorts, limits, recentLines: recent, env: variablesOf(found.record) }];
   });
+}
+
+function placeholderPortsOf({ machine, record }: Located, facts: readonly Unsimulated[]): PlaceholderPorts | undefined {
+  const started = record.isProcess ? facts : record.gaps;
+  const [listens] = started.flatMap((fact) => (fact.type === 'placeholder' ? (fact.listens ?? []) : []));
+  return listens && { ...listens, ports: [...listens.ports, ...portsForServices(machine, record)] };
 }
 
 /** Its log has gone with it. */
@@ -80,13 +87,6 @@ export function runsPlaceholder({ definition, argv, program, isProcess }: Contai
   if (definition.operator !== undefined) return rulesFor(definition.operator, argv).length === 0;
   // Beside a described program, only probes and hooks run processes.
   return isProcess ? facts.some(({ type }) => type === 'placeholder') : program.isPlaceholder === true;
-}
-
-/** The lines about options that the servers in the newest run of a container have skipped. */
-export function optionNotesOf(kernel: Kernel, pod: Pod, name: string): readonly string[] {
-  const found = locate(kernel, pod, statusesOf(pod).find((status) => status.name === name)?.containerID);
-  const facts = (found && containerTable(found.machine).logs.get(found.record.id)?.unsimulated) ?? [];
-  return facts.flatMap((fact) => (fact.type === 'options' ? [`${fact.text}\n`] : []));
 }
 
 /** What the start conditions of its image say about the newest run of a container. */

@@ -53,7 +53,7 @@ beforeAll(() => {
   const setup = `kubectl apply -f ingress-nginx.yaml; sleep 30
 kubectl create ingress door --class=nginx --rule='door.test/app*=box:80'
 kubectl create ingress rest --class=nginx --rule='rest.test/app=box:80' --default-backend=box:80
-kubectl create secret generic keys --from-literal=URL=http://hush-3.example/a --from-literal=SHORT=hush-1 --from-literal=LONG=hush-${'2'.repeat(200)}
+kubectl create secret generic keys --from-literal=URL=http://hush-3.example/a --from-literal=HOOK='http://box/hooks/hush-4?id=1' --from-literal=PAGE=http://to-typo/hush-5 --from-literal=SHORT=hush-1 --from-literal=LONG=hush-${'2'.repeat(200)}
 ${objects}kubectl run cache --image=redis --port=6379 --expose -- --requirepass other`;
   ({ cluster, shell } = startScenario({ setup }));
 });
@@ -78,7 +78,9 @@ test('the answer of a proxy is assumed if that of its backend is', () => {
 
 test.each([
   'kubelab packet service/to-echo',
-  ...['curl box/$SHORT', 'curl box/$LONG', 'curl $SHORT', 'curl $URL', ...TO_INGRESS].map(inBox),
+  ...['curl box/$SHORT', 'curl box/$LONG', 'curl $SHORT', 'curl $URL', 'curl $PAGE', 'curl $HOOK', 'curl $HOOK/more', ...TO_INGRESS].map(
+    inBox,
+  ),
 ])('the flow of "%s" has no part of a Secret', (command) => {
   const text = JSON.stringify(flowAfter(command)) + shell.run('kubelab flow list').output;
   expect(text).toContain('***');
@@ -165,28 +167,15 @@ test.each(['packet service/bare', 'flow'])('kubelab %s writes no SVG under the n
   expect(shell.run('ls').output).not.toContain('a.png');
 });
 
-function pingsIn(generation: number) {
+test('the gateway of a pod answers a ping, and a node that is down does not', () => {
   const ping = 'kubectl exec box -- ping -c1 10.0.1.2';
   const gateway = `kubectl exec box -- sh -c 'ping -c1 $(hostname -i | cut -d. -f1-3).1'`;
-  return playRequests({
-    options: { generation },
+  const played = playRequests({
     setup: `kubectl run box --image=busybox --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep 999`,
     requests: { up: ping, down: `kubelab fault apply switch-off node-2; ${ping}`, gateway },
-  }).map(({ output, flow: { path, steps } }) => ({ output, svg: path && requestFile(path), caveat: steps.at(-1)?.caveat }));
-}
-
-test('the gateway of a pod answers a ping, and a node that is down does not', () => {
-  const received = pingsIn(6).map(({ output }) => /(\d) packets received/.exec(output)?.[1]);
+  });
+  const received = played.map(({ output }) => /(\d) packets received/.exec(output)?.[1]);
   expect(received).toEqual(['1', '0', '1']);
-});
-
-test('in an earlier generation, the picture admits that ping prints replies from a node that is down', () => {
-  const [up, down] = pingsIn(5);
-  expect(up?.svg).not.toContain('Simulated reply');
-  expect(down?.output).toContain('1 packets received');
-  expect(down?.svg).toContain('Simulated reply');
-  expect(down?.svg).not.toContain('>outside<');
-  expect(down?.caveat).toContain('A real one gets none');
 });
 
 test('the long status of a simulated site stays whole', () => {

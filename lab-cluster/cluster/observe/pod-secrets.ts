@@ -2,32 +2,33 @@
 import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { StoreObserver } from './observe-store.ts';
-import { secretTextsOf } from '../../explain/judge/secret-texts.ts';
 import { dataEntriesOf } from '../../api/core/pod/variables/variables.ts';
+import { valueAt } from '../../api/shared/schema/field-path.ts';
+
+const WORKLOADS: readonly unknown[] = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'];
 
 /**
  * All of its namespace, and every version of those that it uses: a container keeps a value after its Secret has changed or gone.
- * The list ends with the pod itself, because the names of its images are public.
+ * The list ends with the pod itself, because its name, images and mount paths are public.
  */
 export function secretsAround(store: StoreObserver, subject: KubeObject | undefined, stored: readonly KubeObject[]): readonly KubeObject[] {
   const namespace = subject?.metadata.namespace;
-  const names = new Set(subject?.kind === 'Pod' ? usedSecrets(subject as Pod) : []);
+  const names = new Set(usedSecrets(podSpecOf(subject)));
   const secrets = [
     ...stored.filter(({ metadata }) => metadata.namespace === namespace),
     ...[...names].flatMap((name) => store.versionsOf(`secrets/${namespace}/${name}`).flatMap(({ value }) => value ?? [])),
   ];
-  return [...secrets, ...secrets.flatMap((secret) => servicesNamedIn(store, secret)), ...(subject?.kind === 'Pod' ? [subject] : [])];
+  return [...secrets, ...(subject?.kind === 'Pod' ? [subject] : [])];
 }
 
-/** The filter shows the host of an address only if it gets the Service of that name. */
-function servicesNamedIn(store: StoreObserver, secret: KubeObject): readonly KubeObject[] {
-  return secretTextsOf(secret).hosts.flatMap((host) => {
-    const [name, namespace = secret.metadata.namespace] = host.split('.');
-    return store.versionsOf(`services/${namespace}/${name}`).find(({ value }) => value !== undefined)?.value ?? [];
-  });
+/** The answer about a workload quotes its pods. */
+function podSpecOf(subject: KubeObject | undefined): Pod['spec'] | undefined {
+  if (subject?.kind === 'Pod') return (subject as Pod).spec;
+  return WORKLOADS.includes(subject?.kind) ? (valueAt(subject, ['spec', 'template', 'spec']) as Pod['spec']) : undefined;
 }
 
-function usedSecrets({ spec: { containers, initContainers = [], ephemeralContainers = [], volumes = [] } }: Pod): readonly string[] {
+function usedSecrets(spec: Pod['spec'] | undefined): readonly string[] {
+  const { containers = [], initContainers = [], ephemeralContainers = [], volumes = [] } = spec ?? {};
   return [
     ...[...containers, ...initContainers, ...ephemeralContainers]
       .flatMap(dataEntriesOf)

@@ -1,4 +1,5 @@
 // Answers "What is wrong here?" for a cluster or a namespace, from the same verdicts as the tree and the pictures.
+import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import { isPodReady } from '../../api/core/pod/readiness.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
@@ -78,13 +79,14 @@ export function problemReport(parts: WhyParts, namespace?: string): ProblemRepor
   const stopped = componentsOf(parts.kernel).filter(
     ({ up, machine }) => !up && !broken.has(`nodes/${machine.name}`) && !isOutside(machine),
   );
-  return {
+  const report: ProblemReport = {
     problems: rootProblems(problems, rows, parts, source).filter(({ object, affected }) => [object, ...affected].some(isInside)),
     risks: rootCauses(risky, model).map(({ root }) => riskOf(root.object, root.why)),
     down: stopped.map(({ name }) => name),
     waiting: [...waiting].map(identityOf).filter(isInside),
     assumed: assumed.map(identityOf).filter(isInside).filter(isWanted),
   };
+  return withoutSecrets(report, parts.store.listAt('secrets'), () => model.around.objects);
 }
 
 /** The most severe cause comes first. Among equal ones, it is the one that breaks the most objects. */

@@ -9,6 +9,7 @@ import { machineWithout } from '../../components/control-plane/running/chosen-co
 import { notSimulatedOn } from '../../components/client/settings/not-simulated.ts';
 import { lastGoodRequests, senderOf } from '../../components/network/current-failures.ts';
 import { troubleOf } from '../../components/node/kubelet/trouble.ts';
+import { continuesRun } from '../../components/node/kubelet/resumed-containers.ts';
 import { findInPod } from '../../components/node/pod-records.ts';
 import { failedAttempts, rejectionsIn } from '../../components/scheduler/rejections.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -18,6 +19,7 @@ import type { SpanRecord } from '../../base/sim/span-ring.ts';
 import type {
   BadAnswer,
   ComponentTrouble,
+  ContainerEvidence,
   PastAction,
   RefusedRequest,
   RunningContainer,
@@ -28,6 +30,7 @@ import type {
 import { judgeRequest, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import type { ApplicationObserver } from './observe-application.ts';
 import { containersOf, lastWords, openPortsOf, pastPortsOf, startProblemOf } from './observe-containers.ts';
+import { evidenceOf } from './container-evidence.ts';
 import type { StoreObserver } from './observe-store.ts';
 import { createListIndex } from '../../explain/judge/list-index.ts';
 import { componentTroubles } from './component-troubles.ts';
@@ -105,6 +108,7 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
   const lists = new Map<string, readonly KubeObject[]>();
   const listAll = (plural: string): readonly KubeObject[] => slot(lists, plural, () => store.listAt(plural, timeUs));
   const containers = new Map<KubeObject, readonly RunningContainer[]>();
+  const evidence = new Map<KubeObject, readonly ContainerEvidence[]>();
   let troubles: readonly ComponentTrouble[] | undefined;
   const systemPods = (): readonly Pod[] => listAll('pods').filter(({ metadata }) => metadata.namespace === 'kube-system') as Pod[];
   let down: readonly string[] | undefined;
@@ -121,16 +125,17 @@ function sourceWithoutRequests(parts: WhyParts, timeUs: Micros | undefined): Why
       (namespace === undefined ? listAll(plural) : inNamespace(listAll(plural), namespace)) as readonly T[],
     lastWords: (pod, container) => lastWords(kernel, pod, container, timeUs ?? kernel.nowUs),
     startProblem: (pod, container) => startProblemOf(kernel, pod, container),
-    containers(pod) {
-      const known = containers.get(pod) ?? containersOf(kernel, pod, timeUs ?? kernel.nowUs);
-      containers.set(pod, known);
-      return known;
-    },
+    containers: (pod) => slot(containers, pod, () => containersOf(kernel, pod, timeUs ?? kernel.nowUs)),
+    evidence: (pod) => slot(evidence, pod, () => evidenceOf(kernel, pod, (model ??= application.at(timeUs)).around.images)),
     listening: (pod) => (timeUs === undefined ? openPortsOf(kernel, pod) : pastPortsOf(kernel, pod, timeUs)),
     dateMs: kernel.calendar.dateUs(timeUs ?? kernel.nowUs) / 1000,
     activeFaults: () => faults.causes(timeUs),
     secretsAround: (subject) => secretsAround(store, subject, listAll('secrets')),
     hadFault: (pod, container, finishedAt) => faults.wasActive(`${keyOf(pod)}/${container}`, finishedAt, timeUs),
+    continuesRun({ metadata, spec }, status) {
+      const node = parts.machines.nodes.find(({ name }) => name === spec.nodeName);
+      return node !== undefined && continuesRun(node, metadata.uid, status);
+    },
     wasEditedInFirstRun: ({ metadata }, name) =>
       findInPod(kernel, metadata.uid, 'run', (run) => run.name === name && run.container.config.attempt === 0)?.hasSeenUserEdit === true,
     isStopped(process) {

@@ -17,11 +17,10 @@ const RETRY_MS = 200;
 
 /** The files of a saved cluster are there already, with the changes of its users. */
 export function writeFiles(machine: Machine, node: ControlPlaneNode, etcd: readonly Machine[]): void {
-  const isNew = !hasHostFiles(machine);
+  if (hasHostFiles(machine)) return;
   const volume = hostFiles(machine);
   const files = filesOf(volume, { nowS: 0 });
-  if (isNew) for (const [path, text] of Object.entries(node.files(machine, etcd))) files.writeFile(path, text);
-  // Clusters that earlier releases saved lack these files, too.
+  for (const [path, text] of Object.entries(node.files(machine, etcd))) files.writeFile(path, text);
   for (const name of ETCD_TOOLS) putProgram(volume, name, name);
 }
 

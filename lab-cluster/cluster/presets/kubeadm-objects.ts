@@ -1,4 +1,4 @@
-// The objects that kubeadm has left in the cluster of a preset. As an add-on, they also reach clusters that earlier releases saved.
+// The objects that kubeadm has left in the cluster of a preset. The API server creates them as an add-on.
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Addon } from '../../components/addons/addon.ts';
 import { API_PORT, presetConfiguration } from '../../components/kubeadm/installed/cluster-configuration.ts';

@@ -1,6 +1,4 @@
 // The clusters of minikube and kind. Both tools run kubeadm, so these are its presets with other names and with local storage.
-import { isCorrected } from '../../api/shared/releases/generations.ts';
-import type { Kernel } from '../../base/sim/kernel.ts';
 import { kindStorage, localPathStorage, minikubeStorage } from '../../components/addons/local-storage.ts';
 import { CONTROL_PLANE_ROLE } from '../../components/kubeadm/installed/cluster-objects.ts';
 import type { ClusterOptions } from '../cluster-types.ts';
@@ -9,12 +7,12 @@ import type { LocalCluster } from './local-cluster.ts';
 import type { Preset } from './preset.ts';
 import { stacked } from './stacked.ts';
 
-export function localPreset(local: LocalCluster, kernel: Kernel): Preset {
+export function localPreset(local: LocalCluster): Preset {
   const { tool, name, controlPlanes, workers } = local;
   const base = controlPlanes.length === 1 ? kubeadm : { ...stacked, controlPlaneNodes: controlPlanes.length };
   const runsWorkloads = tool === 'minikube' || controlPlanes.length + workers.length === 1;
   // kind removes kubeadm's label from a cluster's only node, so that load balancers work there.
-  const servesBalancers = tool === 'kind' && runsWorkloads && isCorrected(kernel, 'KindNodeServesBalancers');
+  const servesBalancers = tool === 'kind' && runsWorkloads;
   const labels = {
     ...(servesBalancers ? { [CONTROL_PLANE_ROLE]: '' } : base.controlPlane?.labels),
     ...(tool === 'minikube' && { 'minikube.k8s.io/name': name, 'minikube.k8s.io/primary': 'true' }),

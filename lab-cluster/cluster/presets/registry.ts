@@ -15,7 +15,7 @@ export function defaultWorkers(preset: string | undefined): number {
   return presetNamed(preset)?.workers ?? 3;
 }
 
-/** Saved clusters of earlier versions have no name of a preset. */
+/** Without a name, it returns the default preset. */
 export function presetNamed(name = DEFAULT_PRESET.name): Preset | undefined {
   return presets.find((preset) => preset.name === name);
 }

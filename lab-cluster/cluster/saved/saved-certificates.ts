@@ -12,7 +12,7 @@ import { PKI } from '../../components/kubeadm/installed/cluster-configuration.ts
 import { DAY_MS, keyOf, signAgain, validityFrom, YEAR_MS } from '../../components/kubeadm/pki/certify.ts';
 import { AUTHORITY_LIFETIME_MS, ClusterPki, clusterPkiOf, type PkiOptions } from '../../components/kubeadm/pki/cluster-pki.ts';
 import type { AuthorityName } from '../../components/kubeadm/pki/profiles.ts';
-import { isSavedFiles } from '../../components/node/saved-files.ts';
+import type { SavedEntry } from '../../unix/files/saved-entries.ts';
 import type { SavedState } from './saved-state.ts';
 import { NODE } from './saved-volumes.ts';
 
@@ -24,8 +24,6 @@ const MIN_REST_MS = 30 * DAY_MS;
 const MIN_AUTHORITY_REST_MS = 2 * YEAR_MS;
 const MANAGED_PATH = /^\/etc\/kubernetes\/|^\/var\/lib\/kubelet\/pki\/|\/\.kube\/config$/;
 const CLUSTER_INFO = '/registry/configmaps/kube-public/cluster-info';
-/** Earlier releases wrote descriptions in place of etcd's certificates. Their base64 begins like this. */
-const DESCRIPTION = base64OfLatin('kubelab simulates this file');
 const AUTHORITY_NAMES: ReadonlyMap<string, AuthorityName> = new Map([
   ['kubernetes', 'ca'],
   ['front-proxy-ca', 'front-proxy-ca'],
@@ -52,7 +50,7 @@ export function isRenewalDue(machine: Machine, dateMs: number): boolean {
 /** Certificates for less than a year stay as they are: their users wanted them to expire. */
 export function withCurrentCertificates(state: SavedState, keys: Pick<PkiOptions, 'signerSeed' | 'keySecret'>, dateMs: number): SavedState {
   const saved = state.files[PKI_DATES];
-  if (saved === undefined) return withFiles(state, (_, content) => (content.includes(DESCRIPTION) ? undefined : content));
+  if (saved === undefined) return state;
   const dates = datesAt(saved, dateMs);
   if (saved === `${dates.createdMs} ${dates.renewedMs}`) return state;
   const pki = new ClusterPki({ ...keys, ...dates, tokenKey: () => '' });
@@ -87,7 +85,7 @@ export function withRekeyedFiles(state: SavedState, keySecret: string): SavedSta
   };
   const withNewKey = (pem: string): string => newKeys.get(hexOf(readPrivateKey(pem)?.publicKeyInfo() ?? [])) ?? pem;
   const certified = withFiles(state, (_, content) => withBlocks(content, withNewCertificate));
-  const { files } = withFiles(certified, (path, content) => {
+  const { volumes } = withFiles(certified, (path, content) => {
     if (path === `${PKI}/sa.key`) return pki.tokenKeys().key;
     return path === `${PKI}/sa.pub` ? pki.tokenKeys().publicKey : withBlocks(content, withNewKey);
   });
@@ -96,7 +94,7 @@ export function withRekeyedFiles(state: SavedState, keySecret: string): SavedSta
     if (!isPlainObject(data) || typeof data['kubeconfig'] !== 'string') return entry;
     return { ...entry, value: { ...(entry.value as object), data: { kubeconfig: withBlocks(data['kubeconfig'], withNewCertificate) } } };
   });
-  return { ...state, files, etcd: { ...state.etcd, keys } };
+  return { ...state, volumes, etcd: { ...state.etcd, keys } };
 }
 
 function authorityOf({ issuer }: Certificate): AuthorityName | undefined {
@@ -109,17 +107,12 @@ function withBlocks(text: string, replace: (pem: string) => string): string {
   return inPem(text).replace(/(?<=-data: )LS0tLS1CRUdJTi[\w+/=]+/g, (data) => base64OfLatin(inPem(latinOfBase64(data))));
 }
 
-/** Changes the files in kubeadm's folders and the users' usual kubeconfigs. A file without a new content is as installed again. */
-function withFiles(state: SavedState, change: (path: string, content: string) => string | undefined): SavedState {
-  const files = Object.entries(state.files).map(([name, text]) => {
-    const entries: unknown = name.startsWith(NODE) ? JSON.parse(text) : undefined;
-    if (!isSavedFiles(entries)) return [name, text] as const;
-    const changed = entries.flatMap((entry): readonly (readonly unknown[])[] => {
-      if (entry[5] !== 'file' || !MANAGED_PATH.test(entry[0])) return [entry];
-      const content = change(entry[0], entry[6]);
-      return content === undefined ? [] : [[...entry.slice(0, 6), content]];
-    });
-    return [name, JSON.stringify(changed)] as const;
-  });
-  return { ...state, files: Object.fromEntries(files) };
+/** Changes the files in kubeadm's folders and the users' usual kubeconfigs. */
+function withFiles(state: SavedState, change: (path: string, content: string) => string): SavedState {
+  const changed = (entry: SavedEntry): SavedEntry => {
+    const [path, mode, uid, gid, modifiedAt, type, content] = entry;
+    return type === 'file' && MANAGED_PATH.test(path) ? [path, mode, uid, gid, modifiedAt, type, change(path, content)] : entry;
+  };
+  const volumes = Object.entries(state.volumes).map(([name, files]) => [name, name.startsWith(NODE) ? files.map(changed) : files] as const);
+  return { ...state, volumes: Object.fromEntries(volumes) };
 }

@@ -1,6 +1,5 @@
 // Tests that a cluster keeps the release it was installed with.
 import { expect, test } from 'vitest';
-import { NEWEST_GENERATION } from '../../api/shared/releases/generations.ts';
 import { NEWEST_RELEASE } from '../../api/shared/releases/release.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { createCluster } from '../create-cluster.ts';
@@ -13,9 +12,7 @@ test.each([
   [{ kubernetes: 'v1.34.2' }, { kubernetes: '1.34.2' }],
   [{ kubernetes: 'latest' }, { kubernetes: NEWEST_RELEASE.version.slice(1) }],
   [{ kubernetes: 'latest', featureGates: { EnvFiles: false }, resume: { files: {} } }, { resume: { files: {} } }],
-])('the options %j are saved as %j', (options, saved) =>
-  expect(withExactRelease(options)).toEqual({ ...saved, generation: NEWEST_GENERATION }),
-);
+])('the options %j are saved as %j', (options, saved) => expect(withExactRelease(options)).toEqual(saved));
 
 test.each([
   ['{"kubernetes":"1.99.0"}', 'Kubernetes 1.99.0'],
@@ -29,7 +26,7 @@ test.each([
 test('a session has the exact release, which wins over the options of the next start', () => {
   const options = { kubernetes: '1.35', featureGates: { ImageVolume: false }, workers: 0, addons: false };
   const { text } = writeSession(bootedCluster(options), options, []);
-  expect(JSON.parse(text)).toMatchObject({ format: 3, options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } } });
+  expect(JSON.parse(text)).toMatchObject({ format: 4, options: { kubernetes: '1.35.6', featureGates: { ImageVolume: false } } });
   const release = presentRelease(createCluster({ kubernetes: 'latest', resume: readSession(text).state }).parts);
   expect([release.version, release.has('ImageVolume')]).toEqual(['v1.35.6', false]);
   expect(() => readSession(text.replaceAll('1.35.6', '1.99.0'))).toThrow('does not simulate Kubernetes 1.99.0: install a newer one');

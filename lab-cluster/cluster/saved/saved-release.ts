@@ -1,6 +1,5 @@
 // The release of Kubernetes that a cluster was installed with, in its options and in its saved state. Saved disks are differences from
-// the installed files, so a cluster must continue with the same release. The default one is left out, as kubelab did before it had others.
-import { chosenGeneration } from '../../api/shared/releases/generations.ts';
+// the installed files, so a cluster must continue with the same release. The default one is left out.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { machineRelease } from '../../api/shared/releases/process-release.ts';
 import { BASE_RELEASE, type GateSwitches, type Release, releaseNamed } from '../../api/shared/releases/release.ts';
@@ -16,8 +15,12 @@ interface Saved {
 interface ReleaseOptions {
   readonly kubernetes?: string;
   readonly featureGates?: GateSwitches;
-  readonly generation?: number;
   readonly resume?: Saved;
+}
+
+interface UncheckedOptions {
+  readonly kubernetes?: unknown;
+  readonly featureGates?: unknown;
 }
 
 /** A saved cluster keeps its own release, whatever the options say. */
@@ -27,21 +30,15 @@ export function releaseToInstall(options: ReleaseOptions): Release {
   return release;
 }
 
-/** The options as they are saved: with the exact version and generation, because a later kubelab has other newest ones. */
+/** The options as they are saved: with the exact version, because a later kubelab may have another default. */
 export function withExactRelease<Options extends ReleaseOptions>(options: Options): Options {
   const { kubernetes: _, featureGates: _gates, ...others } = options;
-  return { ...others, ...optionsFor(releaseToInstall(options)), generation: chosenGeneration(options) } as Options;
+  return { ...others, ...optionsFor(releaseToInstall(options)) } as Options;
 }
 
-/** An older kubelab would ignore these options, so the data gets a format that it rejects. */
-function namesRelease({ kubernetes, featureGates }: { readonly kubernetes?: unknown; readonly featureGates?: unknown }): boolean {
-  return kubernetes !== undefined || featureGates !== undefined;
-}
-
-/** An upgraded cluster has the text for the default release too, because the text selects the newer format. */
-export function saveRelease(release: Release, isUpgraded = false): Saved['files'] {
+export function saveRelease(release: Release): Saved['files'] {
   const options = optionsFor(release);
-  return isUpgraded || namesRelease(options) ? { [INSTALLED_RELEASE]: JSON.stringify(options) } : {};
+  return Object.keys(options).length === 0 ? {} : { [INSTALLED_RELEASE]: JSON.stringify(options) };
 }
 
 /** Nodes that were added after an upgrade have another one than the cluster. */
@@ -68,7 +65,7 @@ export function savedRelease({ files }: Saved): Release | string {
   return isPlainObject(options) && options['kubernetes'] !== 'latest' ? releaseIn(options) : 'the saved version of Kubernetes';
 }
 
-function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: Parameters<typeof namesRelease>[0]): Release | string {
+function releaseIn({ kubernetes = BASE_RELEASE.minor, featureGates = {} }: UncheckedOptions): Release | string {
   const printable = (text: unknown): string =>
     String(JSON.stringify(text))
       .replace(/[^\w.+-]/g, '')

@@ -1,6 +1,6 @@
 // Saves and loads the lasting state of a cluster: etcd's data, the keys on the control plane's disk, the volumes of pods, and the clock. A loaded cluster
 // behaves like a real one whose machines were all switched off and on: processes start, and kubelets start the containers.
-import { hasRunLaterRelease, installedRelease, noteLaterRelease } from '../../api/shared/releases/process-release.ts';
+import { installedRelease } from '../../api/shared/releases/process-release.ts';
 import { saveData, type SavedData, saveHistory } from '../../components/etcd/saved-data.ts';
 import { BACKUPS, loadBackups, saveBackups, UNDOS } from '../faults/backups.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -11,10 +11,11 @@ import { ETCD_MEMBERS, loadMembers, saveMembers } from './saved-etcd.ts';
 import { loadMachines, MACHINES, saveMachines } from './saved-machines.ts';
 import { IMAGES, loadImages, saveImages } from './saved-images.ts';
 import { BALANCERS, loadBalancers, saveBalancers } from './saved-balancers.ts';
+import { isSavedLog, loadLogs } from './saved-logs.ts';
 import { loadPods, SAME_PODS } from './saved-pods.ts';
 import { INSTALLED_RELEASE, saveMachineReleases, saveRelease } from './saved-release.ts';
-import { loadVolume, saveVolumes } from './saved-volumes.ts';
-import { loadEmptyDir } from './saved-empty-dirs.ts';
+import { isVolumeName, loadVolumes, saveVolumes } from './saved-volumes.ts';
+import type { LostFiles, SavedVolumes } from '../../unix/files/saved-entries.ts';
 
 /** The name of the steady traffic among the saved files. `saved-traffic.ts` reads it once the cluster has its parts. */
 export const TRAFFIC = 'steady traffic';
@@ -26,8 +27,11 @@ export interface SavedState {
   /** How often the cluster has started, including the first time. Each start has its own seed; otherwise random names would repeat. */
   readonly starts: number;
   readonly etcd: SavedData;
-  /** Texts on the control plane's disk, such as the key that signs tokens, and what pods have written on disks. */
+  /** Texts on the control plane's disk, such as the key that signs tokens, and facts about machines and disks. */
   readonly files: Readonly<Record<string, string>>;
+  /** The files in volumes and on nodes. They are always complete, even if `etcd` has only changes. */
+  readonly volumes: SavedVolumes;
+  readonly lostFiles?: LostFiles;
 }
 
 /** `all` adds what a cluster can continue without: etcd's old revisions and alarms, pulled images, and the addresses of pods. */
@@ -47,19 +51,21 @@ export function saveState(
   const history = extent === 'all' ? saveHistory(machines.etcd, etcd, since) : undefined;
   const files: Record<string, string> = {};
   for (const [name, content] of controlPlane.disk) if (typeof content === 'string') files[name] = content;
+  const { files: volumeFacts, volumes } = saveVolumes(machines);
   return {
+    volumes,
     timeUs: kernel.nowUs,
     starts,
     etcd: history === undefined ? etcd : { ...etcd, history },
     files: {
       ...files,
-      ...saveRelease(installedRelease(kernel), hasRunLaterRelease(kernel)),
+      ...saveRelease(installedRelease(kernel)),
       ...saveMachineReleases(machines.nodes, installedRelease(kernel)),
       ...saveMachines(machines),
       ...saveControlPlane(machines),
       ...saveRoles(machines),
       ...saveMembers(machines),
-      ...saveVolumes(machines),
+      ...volumeFacts,
       ...saveBackups(kernel),
       ...saveBalancers(machines),
       ...(extent === 'all' && { [SAME_PODS]: '' }),
@@ -81,15 +87,16 @@ export function loadState(kernel: Kernel, machines: Machines, saved: SavedState)
         name,
       ) &&
       !name.startsWith(INSTALLED_RELEASE) &&
-      !loadEmptyDir(machines, name, content) &&
-      !loadVolume(machines, name, content)
+      !isSavedLog(name) &&
+      !isVolumeName(name)
     )
       controlPlane.disk.set(name, content);
   }
-  if (INSTALLED_RELEASE in saved.files) noteLaterRelease(kernel);
+  loadVolumes(machines, saved);
   loadImages(machines, saved.files[IMAGES]);
   loadBalancers(machines, saved.files[BALANCERS]);
-  if (saved.files[SAME_PODS] !== undefined) loadPods(machines, saved.etcd);
+  loadPods(machines, saved);
+  loadLogs(machines, saved.files);
   loadBackups(kernel, saved.files);
   loadMembers(machines, saved.etcd, saved.files[ETCD_MEMBERS], saved.timeUs);
 }

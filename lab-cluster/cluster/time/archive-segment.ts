@@ -196,7 +196,7 @@ function dropHiddenVersions(history: KeyValue[], frames: readonly number[]): voi
 /** The index of the last of the sorted numbers that is at most `limit`, or -1. */
 function lastAtMost(numbers: readonly number[], limit: number): number {
   let low = 0;
-  for (let high = numbers.length; low < high; ) {
+  for (let high = numbers.length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((numbers[middle] as number) > limit) high = middle;
     else low = middle + 1;
@@ -207,7 +207,7 @@ function lastAtMost(numbers: readonly number[], limit: number): number {
 /** The index of the version that a revision shows, or -1. */
 export function lastVersionAt(history: readonly KeyValue[], revision: number): number {
   let low = 0;
-  for (let high = history.length; low < high; ) {
+  for (let high = history.length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((history[middle] as KeyValue).modRevision > revision) high = middle;
     else low = middle + 1;

@@ -1,7 +1,14 @@
-// Adapts a logged request to a cluster with another history.
+// Adapts a logged input to a cluster with another history.
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { valueAt } from '../../clients/kubectl/values.ts';
 import type { Cluster, Input } from '../cluster-types.ts';
+
+/** An input waits this long for the answer to the one before. */
+export const ANSWER_US = 1_000_000;
+
+export function awaitsAnswer({ type }: Input): boolean {
+  return ['api', 'connect', 'login', 'visit'].includes(type);
+}
 
 /** The objects have other versions and UIDs here. */
 export function withOwnVersions(cluster: Cluster, input: Input): Input {

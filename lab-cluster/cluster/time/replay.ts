@@ -29,7 +29,7 @@ export function replay(
   end: ReplayEnd,
 ): Cluster {
   const cluster = create(options);
-  for (const steps = replaySteps(cluster, log, end); steps.next().done !== true; );
+  for (const steps = replaySteps(cluster, log, end); steps.next().done !== true;);
   return cluster;
 }
 

@@ -9,15 +9,17 @@ const KEY = { key: '/registry/pods/a/b', value: { kind: 'Pod', metadata: {} }, c
 const DELETION = { key: 'k', createRevision: 0, modRevision: 3, version: 0, timeUs: 0 };
 const HISTORY = { compactRevision: 2, compactUs: 0, alarms: [], versions: [KEY, DELETION] };
 const FILE = {
-  ...{ kubelab: 'session', format: 1, release: RELEASE, dateMs: 0, options: {} },
+  ...{ kubelab: 'session', format: 4, release: RELEASE, dateMs: 0, options: {} },
   state: {
     timeUs: 0,
     starts: 1,
     files: { a: '' },
+    volumes: [],
     etcd: { revision: 3, term: 0, index: 0, leases: { leases: [] }, keys: [KEY], history: HISTORY },
   },
+  bookmarks: [{ name: 'a\nb', timeUs: 0, revision: 1, inputs: 0 }],
   recording: {
-    ...{ hash: '0123456789abcdef', end: { eventCount: 0, atUs: 0 }, bookmarks: [{ name: 'a\nb', timeUs: 0, revision: 1, inputs: 0 }] },
+    ...{ hash: '0123456789abcdef', end: { eventCount: 0, atUs: 0 } },
     inputs: [
       [0, 0, { type: 'close', stream: 1 }],
       [1, 2, { type: 'packet', order: { service: 'default/web' } }],
@@ -40,13 +42,37 @@ test('a valid file is read whole, and its inputs can be written again', () => {
     release: RELEASE,
     dateMs: 0,
     options: {},
-    state: FILE.state,
+    state: { ...FILE.state, volumes: {} },
     bookmarks: [{ name: 'a b', timeUs: 0, revision: 1, inputs: 0 }],
   });
-  expect({ ...rest, inputs: inputs.map(inputEntry) }).toEqual({
-    ...FILE.recording,
-    bookmarks: undefined,
-  });
+  expect({ ...rest, inputs: inputs.map(inputEntry) }).toEqual(FILE.recording);
+});
+
+test.each([1, 2])('format %i has its bookmarks in the recording, and does not say which files it lacks', (format) => {
+  const { bookmarks, ...file } = FILE;
+  const state = { ...FILE.state, volumes: undefined };
+  const read = readSession(JSON.stringify({ ...file, format, state, recording: { ...FILE.recording, bookmarks } }));
+  expect([read.bookmarks.map(({ name }) => name), read.state.lostFiles]).toEqual([['a b'], 'unknown']);
+});
+
+test('a bookmark of format 3 has the volumes of the state before it, with its own changes', () => {
+  const node = (content: string): string =>
+    JSON.stringify([
+      ['', 0, 0, 0, 0, 'deleted', ''],
+      ['/a', 0o644, 0, 0, 0, 'file', content],
+    ]);
+  const state = { ...FILE.state, volumes: undefined, files: { 'node/same': node('1'), 'node/changed': node('2'), 'node/gone': node('3') } };
+  const changes = { ...state, files: { 'node/changed': node('4') }, absentKeys: [], absentFiles: ['node/gone'] };
+  const bookmarks = [{ name: 'a', timeUs: 0, revision: 1, snapshot: { dateMs: 0, state: changes, tooLarge: ['pvc-1'] } }];
+  const read = readSession(JSON.stringify({ ...FILE, format: 3, state, tooLarge: [], bookmarks }));
+  const { volumes = {}, lostFiles } = read.bookmarks[0]?.snapshot?.state ?? {};
+  const contents = Object.entries(volumes).map(([name, files]) => `${name} ${files[0]?.[6]}`);
+  expect([contents, lostFiles, read.state.lostFiles]).toEqual([['node/same 1', 'node/changed 4'], ['pvc-1'], []]);
+});
+
+test('a file of format 3 is rejected if its list of left-out disks is damaged', () => {
+  const state = { ...FILE.state, volumes: undefined };
+  expect(() => readSession(JSON.stringify({ ...FILE, format: 3, state, tooLarge: [1] }))).toThrow('lostFiles must be a list of names');
 });
 
 test('a file without a usable recording says why', () => {
@@ -61,11 +87,13 @@ const wrong = (named: string, fields: Readonly<Record<string, unknown>>) =>
 test.each<readonly [string, unknown, string]>([
   ...Object.entries({
     ...{ release: 'a b', format: 1.5, dateMs: -1, options: [], state: 1, recording: 1 },
-    ...{ 'recording.hash': 'abc', 'recording.inputs': {}, 'recording.bookmarks': {}, 'recording.start': 1, 'recording.end': null },
+    ...{ 'recording.hash': 'abc', 'recording.inputs': {}, bookmarks: {}, 'recording.start': 1, 'recording.end': null },
     ...{
       'state.timeUs': 2 ** 53,
       'state.starts': -1,
       'state.files': { a: 1 },
+      'state.volumes': {},
+      'state.lostFiles': [1],
       'state.etcd': null,
       'state.etcd.leases': {},
       'state.etcd.keys': {},
@@ -74,13 +102,12 @@ test.each<readonly [string, unknown, string]>([
   }).map(([field, value]) => [field, value, field] as const),
   ['faults', {}, 'faults'],
   ['faults', [{ fault: 'kill', title: '', parameters: { for: 1 } }], 'faults[0]'],
-  ['tooLarge', [1], 'tooLarge'],
-  ['recording.bookmarks.0.snapshot', null, 'recording.bookmarks[0].snapshot'],
-  ['recording.bookmarks.0.snapshot', { dateMs: 0, state: FILE.state }, 'recording.bookmarks[0].snapshot.state'],
+  ['bookmarks.0.snapshot', null, 'bookmarks[0].snapshot'],
+  ['bookmarks.0.snapshot', { dateMs: 0, state: FILE.state }, 'bookmarks[0].snapshot.state'],
   ['dateMs', 3e14, 'dateMs'],
   ['recording.inputs.1.2.order', 1, 'recording.inputs[1].order'],
   ...wrong('recording.end', { eventCount: -1, atUs: '0' }),
-  ...wrong('recording.bookmarks', { 0: null, '0.name': 1, '0.timeUs': -1, '0.inputs': 0.5, '0.eventCount': -1 }),
+  ...wrong('bookmarks', { 0: null, '0.name': 1, '0.timeUs': -1, '0.inputs': 0.5, '0.eventCount': -1 }),
   ...wrong('recording.inputs[0]', { 0: -1, 1: -1, 2: null, '2.type': 'action' }),
   ...wrong('state.etcd', { revision: '3', term: -1, index: null }),
   ...wrong('state.etcd.keys[0]', { key: 1, createRevision: -1, version: -1, modRevision: 4, value: null, 'value.metadata': 1 }),
@@ -95,8 +122,8 @@ test.each([
   ['text', 'it is not a kubelab session file'],
   ['{"kubelab":"other"}', 'it is not a kubelab session file'],
   [
-    '{"kubelab":"session","release":"9.0.0","format":4}',
-    'kubelab 9.0.0 wrote it in format 4, and this release reads formats 1 to 3: install a newer one',
+    '{"kubelab":"session","release":"9.0.0","format":5}',
+    'kubelab 9.0.0 wrote it in format 5, and this release reads formats 1 to 4: install a newer one',
   ],
 ])('%s is rejected', (text, message) => expect(() => readSession(text)).toThrow(new Error(message)));
 
@@ -115,6 +142,6 @@ test('bytes, big integers, infinite numbers and maps that look like their tags s
 });
 
 test('options belong either to the history or to the host', () => {
-  const options = { seed: 2, generation: 1, traceLimit: 5, resume: { files: {} } } as ClusterOptions;
-  expect([historyOptionsOf(options), hostOptionsOf(options)]).toStrictEqual([{ seed: 2, generation: 1 }, { traceLimit: 5 }]);
+  const options = { seed: 2, traceLimit: 5, resume: { files: {} } } as ClusterOptions;
+  expect([historyOptionsOf(options), hostOptionsOf(options)]).toStrictEqual([{ seed: 2 }, { traceLimit: 5 }]);
 });

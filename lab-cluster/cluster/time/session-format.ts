@@ -10,8 +10,11 @@ import { packetAction } from '../inputs/packet-action.ts';
 import { trafficAction } from '../traffic/traffic-action.ts';
 import type { TrafficOrder } from '../traffic/traffic-types.ts';
 import type { Place } from './replay.ts';
+import { migrateFileMark } from '../../migrations/file-mark.ts';
 import { savedRelease, withExactRelease } from '../saved/saved-release.ts';
 import type { SavedState } from '../saved/saved-state.ts';
+import { type PackedState, packState, unpackState, VolumesTooLarge } from '../saved/volumes/packed-state.ts';
+import { migrateSession } from '../../migrations/session-formats.ts';
 import { parseTaggedJson, taggedJson } from './session-json.ts';
 import { MAX_SESSION_BYTES } from './session-limits.ts';
 import { RELEASE } from '../../base/release.ts';
@@ -20,8 +23,8 @@ import type { SavedFault } from '../faults/saved-faults.ts';
 import { type Snapshot, takeSnapshot } from './snapshots/snapshot.ts';
 import { changesFrom, type StateChanges, withChanges } from './snapshots/state-changes.ts';
 
-/** Format 2 added the release of Kubernetes. Format 3 added the generation, the faults and the snapshots of bookmarks. */
-const FORMAT = 3;
+/** `migrations/session-formats.ts` says how the earlier ones differ. */
+const FORMAT = 4;
 /** A cluster has up to 100, and more only by renaming automatic ones. */
 const MAX_BOOKMARKS = 200;
 /** One for each node of the largest cluster. */
@@ -30,6 +33,8 @@ const MAX_FAULTS = 5000;
 const LATEST_US = 2 ** 53 - 2 ** 49;
 /** The year 9000. */
 const LATEST_DATE_MS = 221_845_392_000_000;
+
+const TOO_LARGE = `the cluster is too large for a session file, which holds ${MAX_SESSION_BYTES >> 20} MiB`;
 
 /** These options belong to the program that runs the cluster. They do not change its history. */
 export type HostOptions = Pick<ClusterOptions, 'inputLimit' | 'archiveBytes' | 'traceLimit' | 'processes'>;
@@ -88,10 +93,17 @@ export function historyOptionsOf(options: ClusterOptions): ClusterOptions {
 export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: readonly SessionBookmark[]): WrittenSession {
   const snapshot = takeSnapshot(cluster);
   if (snapshot === undefined) throw new Error('the cluster has not started yet: there is nothing to save');
-  const head = { kubelab: 'session', format: FORMAT, release: RELEASE, options: historyOptionsOf(all), ...snapshot };
+  const head = {
+    kubelab: 'session',
+    format: FORMAT,
+    release: RELEASE,
+    options: historyOptionsOf(all),
+    ...snapshot,
+    state: packedToFit(snapshot.state),
+  };
   const facts = { hash: cluster.traceHash, secrets: cluster.parts.store.listAt('secrets').length };
   const inputs = cluster.inputs.map(inputEntry);
-  const whole = { start: all.resume, inputs, end: { eventCount: cluster.eventCount, atUs: cluster.nowUs }, hash: facts.hash };
+  const whole = { inputs, end: { eventCount: cluster.eventCount, atUs: cluster.nowUs }, hash: facts.hash };
   let recordings = [whole, 'the inputs take too much room'];
   if (cluster.inputsEndUs !== undefined) recordings = ['the log of inputs was full'];
   else if (inputs.includes(undefined)) recordings = ['one of the inputs is code, which no file can hold'];
@@ -102,12 +114,23 @@ export function writeSession(cluster: Cluster, all: ClusterOptions, bookmarks: r
   for (const kept of [own.slice(0, MAX_BOOKMARKS), []]) {
     const leftOut = bookmarks.filter((each) => !kept.includes(each)).map(({ name }) => name);
     for (const recording of recordings) {
-      const text = textWithinLimit({ ...head, recording, bookmarks: bookmarkEntries(snapshot.state, kept) });
+      const text = textWithinLimit(() => {
+        const start = typeof recording !== 'string' && all.resume && packState(all.resume, { earlier: snapshot.state.volumes });
+        return { ...head, recording: start ? { start, ...whole } : recording, bookmarks: bookmarkEntries(snapshot.state, kept) };
+      });
       const history = typeof recording === 'string' ? { inputs: 0, whyNoInputs: recording } : { inputs: inputs.length };
       if (text !== undefined) return { ...facts, text, ...history, ...(leftOut.length > 0 && { leftOut }) };
     }
   }
-  throw new Error(`the cluster is too large for a session file, which holds ${MAX_SESSION_BYTES >> 20} MiB`);
+  throw new Error(TOO_LARGE);
+}
+
+function packedToFit(state: SavedState): PackedState {
+  try {
+    return packState(state, { maxCharacters: MAX_SESSION_BYTES });
+  } catch (error) {
+    throw error instanceof VolumesTooLarge ? new Error(`${TOO_LARGE}: ${error.message}`) : error;
+  }
 }
 
 /** Clusters with the same seed have the same uids, so the date counts too. */
@@ -123,19 +146,19 @@ function bookmarkEntries(final: SavedState, bookmarks: readonly SessionBookmark[
   let base = final;
   return [...distinct.values()].map(({ snapshot, ...bookmark }) => {
     if (snapshot === undefined) return bookmark;
-    const state = changesFrom(base, snapshot.state);
+    const state = packState(changesFrom(base, snapshot.state), { earlier: base.volumes });
     base = snapshot.state;
     return { ...bookmark, snapshot: { ...snapshot, state } };
   });
 }
 
-function textWithinLimit(file: unknown): string | undefined {
+function textWithinLimit(content: () => unknown): string | undefined {
   try {
-    const text = taggedJson(file);
+    const text = taggedJson(content());
     return fits(text) ? text : undefined;
   } catch (error) {
-    // The text is longer than a string can be.
-    if (error instanceof RangeError) return undefined;
+    // A RangeError says that the text is longer than a string can be.
+    if (error instanceof RangeError || error instanceof VolumesTooLarge) return undefined;
     throw error;
   }
 }
@@ -165,11 +188,12 @@ export function readSession(text: string): SessionFile {
   if (format < 1 || format > FORMAT)
     throw new Error(`kubelab ${release} wrote it in format ${format}, and this release reads formats 1 to ${FORMAT}: install a newer one`);
   need(isPlainObject(options), 'options', 'a map');
-  const snapshot = snapshotIn(file, '');
-  const [holder, path] = format < 3 && isPlainObject(recording) ? [recording, 'recording.bookmarks'] : [file, 'bookmarks'];
-  const head = { release, options, ...snapshot, bookmarks: bookmarksIn(holder['bookmarks'] ?? [], path, snapshot.state) };
+  const migrated = migrateSession(file, format);
+  const snapshot = snapshotIn(migrated, '');
+  const bookmarks = bookmarksIn(migrated['bookmarks'] ?? [], 'bookmarks', snapshot.state);
+  const head = { release, options, ...snapshot, bookmarks };
   try {
-    return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording) };
+    return { ...head, recording: typeof recording === 'string' ? oneLine(recording) : recordingIn(recording, snapshot.state) };
   } catch (error) {
     if (release === RELEASE) throw error;
     return { ...head, recording: otherReleaseReason(release) };
@@ -178,7 +202,7 @@ export function readSession(text: string): SessionFile {
 
 /** Continues "because", for a history that does not replay in this release. */
 export function otherReleaseReason(release: string): string {
-  return `kubelab ${release} wrote it, and this is ${RELEASE}, which does not reproduce that history`;
+  return `kubelab ${release} wrote it, and this is ${RELEASE}`;
 }
 
 function parse(text: string): unknown {
@@ -189,14 +213,14 @@ function parse(text: string): unknown {
   }
 }
 
-function recordingIn(recording: unknown): Recording {
+function recordingIn(recording: unknown, final: SavedState): Recording {
   need(isPlainObject(recording), 'recording', 'a map or a text');
   const { start, inputs, end, hash } = recording;
   need(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash), 'recording.hash', '16 hex digits');
   need(isPlainObject(end) && isWhole(end['eventCount']) && isInstant(end['atUs']), 'recording.end', 'a number of events with an instant');
   need(Array.isArray(inputs), 'recording.inputs', 'a list');
   return {
-    ...(start !== undefined && { start: stateIn(start, 'recording.start') }),
+    ...(start !== undefined && { start: stateIn(start, 'recording.start', final) }),
     inputs: inputs.map(inputIn),
     end: { eventCount: end['eventCount'], atUs: end['atUs'] },
     hash,
@@ -207,7 +231,7 @@ export function inputIn(entry: unknown, index: number): LoggedInput {
   const [eventCount, atUs, input] = Array.isArray(entry) ? (entry as unknown[]) : [];
   const isInput = isPlainObject(input) && typeof input['type'] === 'string' && input['type'] !== 'action';
   need(isWhole(eventCount) && isInstant(atUs) && isInput, `recording.inputs[${index}]`, 'a number of events, an instant and an input');
-  if (input['type'] !== 'packet' && input['type'] !== 'traffic') return { eventCount, atUs, input: input as Input };
+  if (input['type'] !== 'packet' && input['type'] !== 'traffic') return { eventCount, atUs, input: migrateFileMark(input) as Input };
   need(isPlainObject(input['order']), `recording.inputs[${index}].order`, 'a map');
   const order: unknown = input['order'];
   return {
@@ -229,20 +253,20 @@ function bookmarksIn(entries: unknown, path: string, final: SavedState): readonl
     if (entry === undefined) return { ...bookmark, name };
     const field = `${path}[${index}].snapshot`;
     need(isPlainObject(entry), field, 'a map');
-    const snapshot = snapshotIn(entry, `${field}.`);
+    const snapshot = snapshotIn(entry, `${field}.`, base);
     const changes = snapshot.state as StateChanges;
     need(isTextList(changes.absentKeys) && isTextList(changes.absentFiles), `${field}.state`, 'a map with absentKeys and absentFiles');
-    base = stateIn(withChanges(base, changes), `${field}.state`);
+    base = withChanges(base, changes);
+    checkState(base, `${field}.state`);
     return { ...bookmark, name, snapshot: { ...snapshot, state: base } };
   });
 }
 
 /** `prefix` comes before the name of a wrong field. */
-export function snapshotIn({ state, dateMs, faults, tooLarge }: Readonly<Record<string, unknown>>, prefix: string): Snapshot {
+export function snapshotIn({ state, dateMs, faults }: Readonly<Record<string, unknown>>, prefix: string, earlier?: SavedState): Snapshot {
   need(typeof dateMs === 'number' && dateMs >= 0 && dateMs <= LATEST_DATE_MS, `${prefix}dateMs`, 'a date');
-  need(tooLarge === undefined || isTextList(tooLarge), `${prefix}tooLarge`, 'a list of names');
   const active = faults === undefined ? undefined : faultsIn(faults, `${prefix}faults`);
-  return { dateMs, state: stateIn(state, `${prefix}state`), faults: active, tooLarge: tooLarge?.map(oneLine) };
+  return { dateMs, state: stateIn(state, `${prefix}state`, earlier), faults: active };
 }
 
 export function faultsIn(faults: unknown, path: string): readonly SavedFault[] {
@@ -265,7 +289,18 @@ function isBookmark(value: unknown): value is SessionBookmark {
   return typeof name === 'string' && isInstant(timeUs) && [revision, inputs, eventCount].every(isWhole);
 }
 
-export function stateIn(state: unknown, path: string): SavedState {
+/** `earlier`: the state whose volumes those of this one were packed against. */
+export function stateIn(state: unknown, path: string, earlier?: SavedState): SavedState {
+  checkState(state, path);
+  const { volumes = [], lostFiles = [] } = state;
+  need(Array.isArray(volumes), `${path}.volumes`, 'a list');
+  need(lostFiles === 'unknown' || isTextList(lostFiles), `${path}.lostFiles`, 'a list of names');
+  const names = lostFiles.length > 0 && lostFiles !== 'unknown' && { lostFiles: lostFiles.map(oneLine) };
+  return unpackState({ ...(state as unknown as PackedState), ...names }, earlier?.volumes);
+}
+
+/** Checks all but the volumes. */
+function checkState(state: unknown, path: string): asserts state is Readonly<Record<string, unknown>> {
   need(isPlainObject(state), path, 'a map');
   const { timeUs, starts, etcd, files } = state;
   need(isInstant(timeUs), `${path}.timeUs`, 'an instant');
@@ -279,10 +314,8 @@ export function stateIn(state: unknown, path: string): SavedState {
   const wrong = keys.findIndex((key) => !isKey(key, revision));
   need(wrong < 0, `${path}.etcd.keys[${wrong}]`, 'a key with its value and revisions');
   need(history === undefined || isHistory(history, revision), `${path}.etcd.history`, 'a compaction with the versions since then');
-  const saved = state as unknown as SavedState;
-  const release = savedRelease(saved);
+  const release = savedRelease(state as unknown as SavedState);
   if (typeof release === 'string') throw new Error(`this version of kubelab does not simulate ${release}: install a newer one`);
-  return saved;
 }
 
 function isHistory(history: unknown, newest: number): boolean {

@@ -1,5 +1,4 @@
 // The components that run in containers, and the names of their processes.
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import { installedRelease } from '../../api/shared/releases/process-release.ts';
 import { fromBase64Url } from '../../base/text/base64url.ts';
 import type { UserInfo } from '../../api/shared/requests/request.ts';
@@ -11,7 +10,6 @@ import { createClient } from '../../components/client/rest-client.ts';
 import type { ApiServiceCaller } from '../../components/network/api-service.ts';
 import { type Forward, startCoreDns } from '../../components/network/coredns.ts';
 import { loadGatewayController } from '../../components/network/gateway/load-controller.ts';
-import { MACHINE_DNS } from '../../components/network/internet/sites.ts';
 import { startMetalLbController } from '../../components/network/metallb/controller.ts';
 import { type MetalLbOptions, startWithApiService } from '../../components/network/metallb/program.ts';
 import { startSpeaker } from '../../components/network/metallb/speaker.ts';
@@ -47,7 +45,7 @@ export const containerPrograms = (sources: NetworkSources): ContainerPrograms =>
     run: (sim, { sandbox, argv, readFile, print, ended, failProbes, imageTag, variable }) => {
       startCoreDns(sim, createNetTransport(sim), {
         address: sandbox.ip,
-        nameServers: isCorrected(sim, 'NodeResolvConf') ? nameServersIn(sandbox) : [MACHINE_DNS],
+        nameServers: nameServersIn(sandbox),
         argv,
         version: imageTag.replace(/^v/, ''),
         isBefore: isTagBefore(imageTag),
@@ -174,7 +172,7 @@ function forwardFrom(sources: NetworkSources, sandbox: CriSandbox, sim: Sim): Fo
   };
   return function* forward({ name, type }, servers, ctx) {
     const addresses = servers.flatMap((server) => (server === '/etc/resolv.conf' ? nameServersIn(sandbox) : server.replace('dns://', '')));
-    const hasChoice = addresses.length > 1 && isCorrected(sim, 'DnsForwarding');
+    const hasChoice = addresses.length > 1;
     const address = (hasChoice ? addresses.find(isReachable) : undefined) ?? addresses[0];
     const { code, records } = yield* podNetwork(sources, sandbox, sim, () => ctx).lookUp(name, type, address ?? '');
     return { code: code === 'timeout' ? 'SERVFAIL' : code, records };

@@ -33,7 +33,7 @@ test('a cluster starts without computing a certificate or a key', () => {
 });
 
 test('a saved cluster holds no key of its installed files', () => {
-  expect(untouched?.files['node/control-plane']).toContain('kube-apiserver.yaml');
+  expect(JSON.stringify(untouched?.volumes['node/control-plane'])).toContain('kube-apiserver.yaml');
   expect(JSON.stringify(untouched)).not.toMatch(/PRIVATE KEY|client-key-data/);
 });
 

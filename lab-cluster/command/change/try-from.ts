@@ -3,7 +3,7 @@ import { expectedMessage } from '../../base/text/internal-error.ts';
 import type { ChangeSide } from '../../features/change/change-types.ts';
 import { loadChange } from '../../features/change/load-change.ts';
 import type { Comparison } from '../../features/change/report/summary.ts';
-import { EXIT_CODES } from '../../features/cluster-commands/rehearsal-arguments.ts';
+import { EXIT_CODES } from '../../features/runner/result/result.ts';
 import type { Output } from '../../host/node/terminal-output.ts';
 import type { TryArguments } from '../arguments.ts';
 import { printForCi } from '../ci/print-for-ci.ts';
@@ -34,7 +34,7 @@ export async function tryFrom(args: TryArguments, output: Output): Promise<numbe
 }
 
 async function compare(args: TryArguments, output: Output): Promise<Comparison | { readonly errors: readonly string[] }> {
-  const { sideWithDependencies, tryChange } = loadChange();
+  const { resultOfChange, sideWithDependencies, tryChange } = loadChange();
   const progress = (text: string): undefined => {
     output.terminal?.showProgress(text);
   };
@@ -62,13 +62,14 @@ async function compare(args: TryArguments, output: Output): Promise<Comparison |
   const { missing, unknown, notes } = versions.remarks();
   if (missing.length > 0) return { errors: missing.map((text) => `error: ${text}`) };
   if (result.type === 'refused') return result;
-  const { outcome, environments, notJudged } = result.report;
-  const isEmpty = environments.length + notJudged.length === 0;
+  const { environments } = result.report;
+  const isEmpty = environments.length + result.report.notJudged.length === 0;
+  const notJudged = [...unknown.map((text) => ({ text, objects: [] })), ...result.report.notJudged];
   return {
-    outcome: outcome === 'passed' && unknown.length > 0 ? 'not-judged' : outcome,
+    outcome: resultOfChange({ environments, notJudged }).outcome,
     from: { ...versions.from, ...(isEmpty && versions.isCurrentCommit?.() && { isSame: true }) },
     environments,
-    notJudged: [...unknown.map((text) => ({ text, objects: [] })), ...notJudged],
+    notJudged,
     notes: [...new Set([...notes, ...result.report.notes, ...(isEmpty ? [] : [...previous.notes, ...next.notes])])],
   };
 }

@@ -2,7 +2,14 @@
 import path from 'node:path';
 import { loadControlPlane } from '../../components/control-plane/load-control-plane.ts';
 import { type Values, wholeNumber } from '../../features/cluster-commands/command-line.ts';
-import { checkedWarnings, chosenRelease, type ClusterOptions, type ImageDefinition, type ReleaseChoice } from '../../index.ts';
+import {
+  choiceOrUsual,
+  newClusterWarnings,
+  chosenRelease,
+  type ClusterOptions,
+  type ImageDefinition,
+  type ReleaseChoice,
+} from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { expandPath } from '../user-paths.ts';
@@ -27,15 +34,16 @@ export function readChoices(values: Values): Choices {
   const images = values.get('--images');
   if (images !== undefined && nodes === 0) throw new Error('--images needs --nodes, because only nodes run containers');
   const folder = images === undefined ? undefined : path.resolve(expandPath(images));
-  const release = releaseArguments({ values, given: [...values] });
-  if (typeof release === 'string') throw new Error(release);
+  const named = releaseArguments({ values, given: [...values] });
+  if (typeof named === 'string') throw new Error(named);
+  const release = choiceOrUsual(named);
   const forNodes = nodes > 0 ? FOR_NODES : [];
   const controllers = controllersNamed([...(values.get('--controllers')?.match(/[^\s,]+/g) ?? []), ...forNodes], release);
   if (!controllersNamed(forNodes, release).every((needed) => controllers.includes(needed)))
     throw new Error(`--nodes needs the controllers ${FOR_NODES.join(' and ')}, so --controllers cannot leave them out`);
   return {
     release,
-    warnings: checkedWarnings(release),
+    warnings: newClusterWarnings(named),
     nodes,
     controllers,
     hasScheduler: values.has('--scheduler'),

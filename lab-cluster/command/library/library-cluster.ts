@@ -10,7 +10,7 @@ import { unsavedCertificates } from '../../host/node/disk/data-directory.ts';
 import { serveHeldDirectory } from '../../host/node/https/serve-directory.ts';
 import { closeLab, createLabForTests, startToIdle } from '../../host/node/lab-for-tests.ts';
 import { terminalOutput } from '../../host/node/terminal-output.ts';
-import { choiceIn, chosenRelease, DEFAULT_PRESET, defaultWorkers, gateMistake, gateWarnings, presets } from '../../index.ts';
+import { choiceOrUsual, chosenRelease, DEFAULT_PRESET, defaultWorkers, gateMistake, gateWarnings, presets } from '../../index.ts';
 import { readImageFolder } from '../image-folder.ts';
 import { MAX_NODES } from '../usage.ts';
 import { apply } from './apply.ts';
@@ -39,7 +39,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     seed = 1,
     onWarning = (message) => terminalOutput.err(`kubelab: ${message}`),
   } = options;
-  const choice = choiceIn(options);
+  const choice = choiceOrUsual(options);
   const release = chosenRelease(choice);
   const mistake = gateMistake(release);
   if (mistake !== undefined) throw new Error(`startCluster: featureGates: ${mistake}`);

@@ -8,7 +8,7 @@ export interface ClusterOptions {
   readonly nodes?: number | undefined;
   /** The kind of cluster, as for `kubelab serve --preset`. Default: `managed`. */
   readonly preset?: string | undefined;
-  /** The version of Kubernetes: 1.34, 1.35, 1.36, 1.37 or latest. 1.37 was not compared with a real server. Default: `'1.34'`. */
+  /** The version of Kubernetes: 1.34, 1.35, 1.36, 1.37 or latest. 1.37 was not compared with a real server. Default: `'latest'`. */
   readonly kubernetes?: string | undefined;
   /** Switches feature gates in all components: `{ ImageVolume: true }`. `onWarning` is told of those that are not simulated. */
   readonly featureGates?: Readonly<Record<string, boolean>> | undefined;

@@ -42,6 +42,7 @@ test('lists each effect of an upgrade, and marks no line that only the old versi
     others: [],
     text: 'It changes.',
     advice: '',
+    isQuestion: false,
     isAccepted: false,
     environment: undefined,
     instant: undefined,

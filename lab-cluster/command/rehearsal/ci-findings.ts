@@ -4,7 +4,7 @@ import type { RehearsedEffect, Remark, Report } from '../../features/rehearsal/r
 import { loadRehearsal } from '../../index.ts';
 import type { CiFinding } from '../ci/ci-finding.ts';
 
-const SEVERITIES = { fails: 'error', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
+const SEVERITIES = { fails: 'error', question: 'warning', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
 
 /** A remark without a place is about the whole application, whose first file is `file`. */
 export function ciFindings(

@@ -6,7 +6,7 @@ import { isServerOrder } from '../server-thread/messages.ts';
 
 const cacheName = workerData === 'grader' || isServerOrder(workerData) ? 'program' : 'test';
 // The main thread of a server runs none of the program, so it has no cache to save.
-const savesCaches = isServerOrder(workerData) && cachePlan(workerData.serve, process.versions.v8).savesAfter === 'success';
+const savesCaches = isServerOrder(workerData) && cachePlan(workerData.serve).savesAfter === 'success';
 const onUncached = saveAtExit((exitCode) => savesCaches && exitCode === 0);
 
 // Thrown outside the promise, an error ends the thread however Node treats rejections.

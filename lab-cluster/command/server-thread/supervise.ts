@@ -51,7 +51,7 @@ export function superviseServer(
     else if (message.type === 'leftover') leftovers.push(message.leftover);
     else output[message.type](message.line);
   });
-  worker.on('error', (error) => void abandon(`error: the cluster has stopped: ${error.message}`, 1));
+  worker.on('error', (error: Error) => void abandon(`error: the cluster has stopped: ${error.message}`, 1));
   worker.on('exit', (exitCode) => {
     clearTimeout(silence);
     if (!isAbandoned) process.exitCode = exitCode;

@@ -22,7 +22,6 @@ import { Remotes } from './aggregation/remotes.ts';
 import { keepAuthenticationMap } from './bootstrap/authentication-map.ts';
 import { bootstrap, SELF } from './bootstrap/bootstrap.ts';
 import { keepIdentityLease } from './bootstrap/identity-lease.ts';
-import { registerOnFirstUse } from './bootstrap/initial-objects.ts';
 import { keepOwnEndpoint } from './bootstrap/own-endpoint.ts';
 import { installAddons, type InstalledAddon } from './bootstrap/install-addons.ts';
 import { runCompactor } from './storage/compactor.ts';
@@ -148,7 +147,6 @@ function* open(server: Server, addons: readonly InstalledAddon[], life: Context)
   yield* bootstrap(server, life);
   keepDefinitions(server, life);
   keepAvailability(server);
-  registerOnFirstUse(server);
   keepAuthenticationMap(server, life);
   if (server.hasPeers) {
     keepOwnEndpoint(server, life);

@@ -1,7 +1,6 @@
 // Limits the events that a component writes: it counts repeats, combines similar events, and limits the events about each object.
 // Models staging/src/k8s.io/client-go/tools/record/events_cache.go. It only decides; event-recorder.ts sends the events.
 import type { ObjectReference } from '../../api/shared/object/object-reference.ts';
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { Micros, Sim } from '../../base/sim/sim.ts';
 
 /** `Normal` reports regular steps, `Warning` reports problems that a user should look at. */
@@ -74,7 +73,7 @@ export function createEventCorrelator(sim: Sim): EventCorrelator {
   const objects = new Map<string, ObjectRecord>();
 
   function remember({ involvedObject, type }: EventFacts, nowUs: Micros): ObjectRecord {
-    const hasOwnLimit = type === 'Warning' && isCorrected(sim, 'EventLimitForEachType');
+    const hasOwnLimit = type === 'Warning';
     const key = hasOwnLimit ? `${objectKey(involvedObject)}|${type}` : objectKey(involvedObject);
     const existing = objects.get(key);
     if (existing !== undefined) objects.delete(key);

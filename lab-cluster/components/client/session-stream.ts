@@ -39,7 +39,7 @@ export class SessionStream {
   }
 
   *write(bytes: Bytes): Task<boolean> {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       while (this.#window === 0 && !this.#isAborted) yield* this.#changed.wait();
       if (this.#isAborted) return false;
       const part = bytes.slice(at, at + Math.min(this.#window, MESSAGE_BYTES));

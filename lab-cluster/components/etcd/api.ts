@@ -95,8 +95,7 @@ export interface AlarmRequest {
 
 /** A member answers these from its own state. */
 export type MaintenanceRequest =
-  | { readonly op: 'leaseList' | 'space' | 'defragment' | 'snapshot' }
-  | { readonly op: 'hash'; readonly revision: number };
+  { readonly op: 'leaseList' | 'space' | 'defragment' | 'snapshot' } | { readonly op: 'hash'; readonly revision: number };
 
 export interface CompactRequest {
   readonly op: 'compact';

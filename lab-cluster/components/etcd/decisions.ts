@@ -5,10 +5,7 @@ import { decisionType, type DecisionOutcome, defineDecision } from '../../base/s
 
 /** A command's name stands for an entry that changed no key. */
 export type EntryResult =
-  | 'keys'
-  | Command['op']
-  | { readonly error: string }
-  | { readonly op: RosterCommand['op']; readonly member: string };
+  'keys' | Command['op'] | { readonly error: string } | { readonly op: RosterCommand['op']; readonly member: string };
 
 export function entryResult(command: Command, { events, reply }: Applied): EntryResult {
   if (!reply.ok) return { error: reply.error.message };

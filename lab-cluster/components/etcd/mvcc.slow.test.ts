@@ -1,5 +1,5 @@
 // Compares the store with a simple model that copies all keys for every revision.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Context } from '../../base/sim/sim.ts';
 import { isDeletion, prefixEnd } from './api.ts';
@@ -80,8 +80,8 @@ function read(store: MvccStore, start: string, end: string, revision: number): u
 }
 
 describe('the store', () => {
-  test('reads the same as the model at every revision and over every range', () => {
-    fc.assert(
+  test('reads the same as the model at every revision and over every range', async () => {
+    await fc.assert(
       fc.property(fc.array(txn, { maxLength: 30 }), key, (txns, prefix) => {
         const { store, model } = filled(txns);
         expect(store.revision).toBe(model.revision);
@@ -95,8 +95,8 @@ describe('the store', () => {
     );
   });
 
-  test('reads the same after a compaction, and rejects compacted revisions', () => {
-    fc.assert(
+  test('reads the same after a compaction, and rejects compacted revisions', async () => {
+    await fc.assert(
       fc.property(fc.array(txn, { minLength: 1, maxLength: 30 }), fc.double({ min: 0, max: 1, noNaN: true }), (txns, share) => {
         const { store, model } = filled(txns);
         const at = Math.max(1, Math.round(model.revision * share));
@@ -112,8 +112,8 @@ describe('the store', () => {
     );
   });
 
-  test('returns events that turn an older state into the current one', () => {
-    fc.assert(
+  test('returns events that turn an older state into the current one', async () => {
+    await fc.assert(
       fc.property(fc.array(txn, { maxLength: 30 }), fc.nat(30), (txns, back) => {
         const { store, model } = filled(txns);
         const from = Math.max(1, model.revision - back);

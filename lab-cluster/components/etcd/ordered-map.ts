@@ -91,7 +91,7 @@ export class OrderedMap<V> {
 /** The index of the first of the sorted keys that is not before `key`. */
 function firstFrom(keys: readonly string[], key: string): number {
   let low = 0;
-  for (let high = keys.length; low < high; ) {
+  for (let high = keys.length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((keys[middle] as string) < key) low = middle + 1;
     else high = middle;

@@ -1,6 +1,6 @@
 // The program kubeadm. Its subcommands only write and delete files, start and stop services, and call the API server and etcd.
 import type { Release } from '../../api/shared/releases/release.ts';
-import type { Sim, Task } from '../../base/sim/sim.ts';
+import type { Task } from '../../base/sim/sim.ts';
 import { CommandError } from '../../base/text/commands/command-error.ts';
 import { completionText } from '../../base/text/commands/completion.ts';
 import { commandHelp } from '../../base/text/commands/help.ts';
@@ -46,7 +46,7 @@ const ROOT: Subcommand = {
 export function* runKubeadm(process: Process, host: CommandHost): Task<number> {
   try {
     const words = process.argv.slice(1).map(toText);
-    const root = commandIn(host.sim, programRelease(host.sim.machine, 'kubeadm'), ROOT);
+    const root = commandIn(programRelease(host.sim.machine, 'kubeadm'), ROOT);
     const tree = { root, gaps: kubeadmGaps, acceptsUnderscores: true };
     if (words[0] === '__complete') yield* process.print(toBytes(yield* completionText(tree, words.slice(1))));
     else yield* runLine(tree, withHelpFlag(words), process, host);
@@ -58,8 +58,8 @@ export function* runKubeadm(process: Process, host: CommandHost): Task<number> {
   }
 }
 
-function commandIn(sim: Sim, release: Release, { flags = {}, subcommands: all, ...command }: Subcommand): Command {
-  const exists = ({ isIn }: ByRelease): boolean => isIn?.(release, sim) ?? true;
+function commandIn(release: Release, { flags = {}, subcommands: all, ...command }: Subcommand): Command {
+  const exists = ({ isIn }: ByRelease): boolean => isIn?.(release) ?? true;
   const own = Object.fromEntries(
     Object.entries(flags)
       .filter(([, flag]) => exists(flag))
@@ -70,7 +70,7 @@ function commandIn(sim: Sim, release: Release, { flags = {}, subcommands: all, .
     ...(command.run && { usage: `${command.operands ?? ''} [flags]`.trim() }),
     flags: own,
     sharedFlags: own,
-    ...(all && { subcommands: all.filter(exists).map((each) => commandIn(sim, release, each)) }),
+    ...(all && { subcommands: all.filter(exists).map((each) => commandIn(release, each)) }),
   };
 }
 

@@ -27,7 +27,7 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   const single = (name: string, summary: string, chosen: readonly Phase<Data>[]): Subcommand => ({
     name,
     summary,
-    isIn: (release, sim) => phasesIn({ release, sim }, chosen).length > 0,
+    isIn: (release) => phasesIn(release, chosen).length > 0,
     ...(command.operands !== undefined && { operands: command.operands }),
     *run(call) {
       yield* runPhases(chosen, yield* prepare(call, { isWhole: false }));
@@ -54,7 +54,7 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
       const data = yield* prepare(call, { isWhole: true });
       const names = call.isGiven('skip-phases') ? call.list('skip-phases') : (skipped?.(data) ?? []);
       const left = names.flatMap((name) =>
-        phasesIn(call, partsOf(name)).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name),
+        phasesIn(call.release, partsOf(name)).length === 0 ? fail(`invalid phase name: ${name}`) : partsOf(name),
       );
       yield* runPhases(
         phases.filter((phase) => !left.includes(phase)),
@@ -65,12 +65,12 @@ export function workflowCommand<Data extends { readonly call: Call }>(workflow: 
   };
 }
 
-function phasesIn<Data>({ release, sim }: Pick<Call, 'release' | 'sim'>, phases: readonly Phase<Data>[]): readonly Phase<Data>[] {
-  return phases.filter(({ isIn }) => isIn?.(release, sim) ?? true);
+function phasesIn<Data>(release: Call['release'], phases: readonly Phase<Data>[]): readonly Phase<Data>[] {
+  return phases.filter(({ isIn }) => isIn?.(release) ?? true);
 }
 
 function* runPhases<Data extends { readonly call: Call }>(phases: readonly Phase<Data>[], data: Data): Task<void> {
-  for (const { name, run } of phasesIn(data.call, phases)) {
+  for (const { name, run } of phasesIn(data.call.release, phases)) {
     try {
       yield* run(data);
     } catch (error) {

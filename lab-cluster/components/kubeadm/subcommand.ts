@@ -8,7 +8,7 @@ import type { Process } from '../../unix/program.ts';
 
 export interface ByRelease {
   /** Absent if all releases of kubeadm have it. */
-  readonly isIn?: ((kubeadm: Release, sim: Sim) => boolean) | undefined;
+  readonly isIn?: ((kubeadm: Release) => boolean) | undefined;
 }
 
 export interface Subcommand extends ByRelease, Pick<CommandNode, 'name' | 'aliases' | 'summary'> {

@@ -1,4 +1,4 @@
-// Tests what CoreDNS and MetalLB do while the Service `kubernetes` has no rules on their node, and what earlier generations did.
+// Tests what CoreDNS and MetalLB do while the Service `kubernetes` has no rules on their node.
 import { expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { ClusterOptions } from '../../index.ts';
@@ -70,10 +70,6 @@ test('a new CoreDNS is never ready while kube-proxy runs with a wrong API server
   expect(run(readiness(DNS_PODS))).toBe('false false');
 });
 
-test('in generation 7, CoreDNS is ready without kube-proxy', () => {
-  expect(shellAfter(LOSE_RULES, { generation: 7 })(readiness(DNS_PODS))).toBe('true true');
-});
-
 test("without kube-proxy, MetalLB's controller exits and its speakers wait for their key, until kube-proxy is back", () => {
   const run = shellAfter(`${LOSE_RULES}; kubectl apply -f ${METALLB}; sleep 45`);
   expect(run(readiness('-n metallb-system'))).toBe('false false false');
@@ -98,13 +94,10 @@ test("MetalLB's webhook rejects a pool with an impossible address, a reversed ra
     expect(create(right)).toContain('pool created');
 });
 
-test.each([
-  [7, '0'],
-  [8, '1'],
-])("in generation %i, each way to MetalLB's manifest finds %s webhook configurations", (generation, count) => {
-  const run = shellAfter('sleep 10', { generation });
+test("each way to MetalLB's manifest finds its webhook configuration", () => {
+  const run = shellAfter('sleep 10');
   const apply = `kubectl apply --dry-run=client -f ${METALLB}`;
   const ways = [apply, `ssh control-plane ${apply}`, `curl -sL ${METALLB}`, 'kubectl kustomize github.com/metallb/metallb/config/native'];
   const counts = ways.map((way) => run(`${way} | grep -c metallb-webhook-configuration`).trim());
-  expect(counts).toEqual(ways.map(() => count));
+  expect(counts).toEqual(ways.map(() => '1'));
 });

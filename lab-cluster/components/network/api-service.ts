@@ -1,7 +1,6 @@
 // The Service `kubernetes`, at which a pod calls the API server. Its address works only with the rules of kube-proxy.
 // Simplified: a program checks the address from its node, when it starts. Later requests go straight to the API server.
 // Of the server's certificate, it checks only that it has this address.
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { Sim, Task } from '../../base/sim/sim.ts';
 import { sleep } from '../../base/sim/task.ts';
 import { isIpv4 } from '../../base/text/ip.ts';
@@ -31,7 +30,7 @@ export function isApiServiceSilent(caller: ApiServiceCaller): boolean {
 /** Go's error if the API server's certificate lacks the address that the program calls. */
 export function apiCertificateProblem(sim: Sim, caller: ApiServiceCaller): string | undefined {
   const [address, port] = addressOf(caller);
-  if (!isCorrected(sim, 'ApiServiceCertificate') || !isIpv4(address)) return undefined;
+  if (!isIpv4(address)) return undefined;
   const certificate = caller.certificateAt(address, port);
   return certificate === undefined ? undefined : certificateHostProblem(certificate, address);
 }

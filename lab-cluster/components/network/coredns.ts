@@ -3,7 +3,6 @@
 import { recordChange } from '../../base/sim/last-changes.ts';
 import { services } from '../../api/core/service/kind.ts';
 import { endpointSlices } from '../../api/discovery/endpoint-slice/kind.ts';
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { Transport } from '../client/client.ts';
 import { componentUser } from '../client/component-user.ts';
 import { createInformerFactory } from '../client/informer-factory.ts';
@@ -76,7 +75,7 @@ export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost):
     const latest = host.readFile(path) ?? '';
     if (latest === text) return;
     text = latest;
-    const next = readCorefile(text, path);
+    const next = readCorefile(text, path, (release) => host.isBefore(release));
     if (next.ok) servers = next.servers;
     if (next.ok) announce();
     host.print(next.ok ? '[INFO] Reloading complete' : `[ERROR] Restart failed: ${next.problem}`);
@@ -110,7 +109,7 @@ export function startCoreDns(sim: Sim, transport: Transport, host: CoreDnsHost):
     const alias = aliasOutside(query, own);
     const open = own.forwarded ?? (alias && ownAnswer(alias).forwarded);
     if (open === undefined) return exchange.reply(finish(query, own), ctx);
-    if (forwarding >= MAX_CONCURRENT && isCorrected(sim, 'DnsForwarding')) return exchange.reply(finish(query, REFUSED), ctx);
+    if (forwarding >= MAX_CONCURRENT) return exchange.reply(finish(query, REFUSED), ctx);
     forwarding++;
     sim.spawn(
       (function* ask(): Task<void> {
@@ -143,7 +142,7 @@ function readStart(host: CoreDnsHost): Start | number {
   const path = flags === undefined ? PATH : (flags.text('conf') ?? '');
   const text = path === '' ? DEFAULT_COREFILE : host.readFile(path);
   if (text === undefined) return end(1, `loading Caddyfile via flag: open ${path}: no such file or directory`);
-  const read = readCorefile(text, path);
+  const read = readCorefile(text, path, (release) => host.isBefore(release));
   if (!read.ok) return end(1, read.problem);
   const problem = forwardingProblem(read.servers, host.nameServers);
   return problem === undefined ? { path, text, servers: read.servers, notSimulated: flags?.notSimulated ?? [] } : end(1, problem);
@@ -206,10 +205,9 @@ function watchZone(sim: Sim, transport: Transport, host: CoreDnsHost, servers: r
       recordChange(sim, 'changed name', `${metadata.name}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}`, span),
   });
   factory.startAll();
-  const needsApiService = isCorrected(sim, 'AddOnsNeedApiService');
-  const isCutOff = needsApiService && usesKubernetes(servers) ? watchApiService(sim, host) : () => false;
+  const isCutOff = usesKubernetes(servers) ? watchApiService(sim, host) : () => false;
   return {
-    isLoading: () => needsApiService && (isCutOff() || !serviceInformer.synced || !slices.synced),
+    isLoading: () => isCutOff() || !serviceInformer.synced || !slices.synced,
     service: (namespace, name) => serviceInformer.get(`${namespace}/${name}`),
     slices: (namespace, name) => slices.byIndex('service', `${namespace}/${name}`),
     allServices: () => serviceInformer.list(),

@@ -1,7 +1,8 @@
-// Checks the plugins of a Corefile as their setup functions do, and finds those that have no effect here. Models CoreDNS 1.12.
+// Checks the plugins of a Corefile as their setup functions do, and finds those that have no effect here.
 import { parseIp } from '../../base/text/ip.ts';
 import { defineSettings } from '../client/settings/table.ts';
-import type { PluginBlock, ServerBlock } from './corefile-types.ts';
+import type { IsBefore, PluginBlock, ServerBlock } from './corefile-types.ts';
+import { wordsError } from './corefile-values.ts';
 
 export const coreDnsFlags = defineSettings({
   program: 'coredns',
@@ -23,16 +24,14 @@ export const corefilePlugins = defineSettings({
   notSimulated: OTHER_PLUGINS,
 });
 
-/** The lines that a plugin's braces may have. Those in the inner group are not simulated. */
-const PROPERTIES: Readonly<Record<string, RegExp>> = {
-  kubernetes:
-    /^(?:pods|fallthrough|ttl|(endpoint|endpoint_pod_names|ignore|kubeconfig|labels|namespace_labels|namespaces|noendpoints|tls))$/,
-  forward:
-    /^(?:max_concurrent|(except|expire|failfast_all_unhealthy_upstreams|force_tcp|health_check|max_fails|next|policy|prefer_udp|tls|tls_servername))$/,
+/** The lines between a plugin's braces that have an effect here, for the plugins whose other lines get a note. */
+const SIMULATED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
+  kubernetes: ['pods', 'fallthrough', 'ttl'],
+  forward: ['max_concurrent'],
 };
 
 /** The error with which CoreDNS ends. */
-export function setupProblem(servers: readonly ServerBlock[], path: string): string | undefined {
+export function setupProblem(servers: readonly ServerBlock[], path: string, isBefore: IsBefore): string | undefined {
   const addresses = new Set<string>();
   for (const { zones, port, plugins } of servers) {
     for (const address of zones.map((zone) => `dns://${zone}.:${port}`)) {
@@ -42,7 +41,7 @@ export function setupProblem(servers: readonly ServerBlock[], path: string): str
     if (plugins.filter(({ name }) => name === 'kubernetes').length > 1)
       return 'plugin/kubernetes: this plugin can only be used once per Server Block';
     for (const plugin of plugins) {
-      const problem = pluginProblem(plugin, path);
+      const problem = pluginProblem(plugin, path, isBefore);
       if (problem !== undefined) return `plugin/${plugin.name}: ${problem}`;
     }
   }
@@ -71,21 +70,17 @@ export function notSimulatedIn(servers: readonly ServerBlock[]): readonly string
       if (!quiet.includes(name)) return [`plugin ${name}`];
       if (name === 'rewrite' && ![...options, ...lines.flat()].includes('name')) return [`rewrite ${options[0] ?? ''}`];
       if (name === 'hosts' && options[0]?.startsWith('/') === true) return [`hosts ${options[0]}`];
-      return lines.flatMap(([first = '']) => (PROPERTIES[name]?.exec(first)?.[1] === undefined ? [] : [`${name} ${first}`]));
+      return lines.flatMap(([first = '']) => (SIMULATED_PROPERTIES[name]?.includes(first) === false ? [`${name} ${first}`] : []));
     }),
   );
   return [...new Set(names)];
 }
 
-function pluginProblem({ name, options, lines, line }: PluginBlock, path: string): string | undefined {
-  const place = `${path}:${line} - Error during parsing`;
-  const unknown = lines.find(([first = '']) => PROPERTIES[name]?.test(first) === false);
-  if (unknown !== undefined) return `${place}: unknown property '${unknown[0]}'`;
-  const pods = name === 'kubernetes' ? lines.find(([first]) => first === 'pods')?.[1] : undefined;
-  if (pods !== undefined && !['disabled', 'verified', 'insecure'].includes(pods))
-    return `wrong value for pods: ${pods},  must be one of: disabled, verified, insecure`;
+function pluginProblem(plugin: PluginBlock, path: string, isBefore: IsBefore): string | undefined {
+  const { name, options, line } = plugin;
+  const error = wordsError(plugin, isBefore);
+  if (error !== undefined) return error.isSyntax === true ? `${path}:${line} - Error during parsing: ${error.text}` : error.text;
   if (name !== 'forward') return undefined;
-  if (options.length < 2) return `${place}: Wrong argument count or unexpected line ending after '${options[0] ?? name}'`;
   const isTarget = (word: string): boolean => {
     const host = word.replace(/^\w+:\/\//, '');
     return (

@@ -15,3 +15,6 @@ export interface PluginBlock {
   /** The lines between its braces. */
   readonly lines: readonly (readonly string[])[];
 }
+
+/** Whether the running CoreDNS is older than a release. */
+export type IsBefore = (release: string) => boolean;

@@ -4,6 +4,7 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { Service } from '../../api/core/service/types.ts';
 import { bootedCluster } from '../../testing/fixtures/boot.ts';
 import { ClusterClient } from '../../testing/fixtures/cluster-client.ts';
+import { isBefore } from '../node/images/versions.ts';
 import { readCorefile } from './corefile.ts';
 import { forwardingProblem, notSimulatedIn } from './corefile-rules.ts';
 import { answerWith, serverFor } from './dns-plugins.ts';
@@ -70,6 +71,31 @@ describe('a Corefile', () => {
     ['. {\n forward . dns.example\n}', 'plugin/forward: not an IP address or file: "dns.example"'],
     ['. {\n}\n.:53 {\n}', 'cannot serve dns://.:53 - it is already defined'],
   ])('with a mistake is refused: %j', (corefile, problem) => expect(ask(corefile, 'a')).toBe(problem));
+
+  const serverWith = (plugin: string): string => `. {\n${plugin.replace('{', '{\n').replace('}', '\n}')}\n}`;
+
+  test.each([
+    ['kubernetes { ttl 7200 }', 'ttl must be in range [0, 3600]: 7200'],
+    ['kubernetes { ttl 30s }', 'strconv.Atoi: parsing "30s": invalid syntax'],
+    ['kubernetes { pods on }', 'wrong value for pods: on'],
+    ['kubernetes { constructor }', "unknown property 'constructor'"],
+    ['health { lameduck 5 }', `unable to parse lameduck duration value: '5' : time: missing unit in duration "5"`],
+    ['health 8080', 'address 8080: missing port in address'],
+    ['forward . 8.8.8.8 { policy roundrobin }', "unknown policy 'roundrobin'"],
+    ['forward . 8.8.8.8 { failover SERVFAIL NOERROR }', 'NoError cannot be used in failover'],
+    ['forward .', "Wrong argument count or unexpected line ending after '.'"],
+    ['cache 30 { disabled success }', "Wrong argument count or unexpected line ending after 'disabled'"],
+    ['cache 0', 'cache TTL can not be zero or negative: 0'],
+    ['reload 1s', 'interval value must be greater or equal to 2s'],
+    ['loadbalance random', 'unknown policy: random'],
+  ])('with the wrong value in %s is refused', (plugin, problem) => {
+    expect(readCorefile(serverWith(plugin), 'Corefile')).toEqual({ ok: false, problem: expect.stringContaining(problem) });
+  });
+
+  test.each(['forward . 8.8.8.8 { failover SERVFAIL }', 'kubernetes { startup_timeout 10s }'])('with %s needs a new CoreDNS', (plugin) => {
+    const isAccepted = (version: string): boolean => readCorefile(serverWith(plugin), 'Corefile', (other) => isBefore(version, other)).ok;
+    expect(['1.12.1', '1.14.6'].map(isAccepted)).toEqual([false, true]);
+  });
 });
 
 test('plugins and options without an effect are named, and a forward to itself is a loop', () => {

@@ -1,13 +1,14 @@
 // Reads a Corefile, the configuration of CoreDNS: servers for zones, each with its plugins.
 // Simplified: it knows no snippets and no environment variables, and only servers on port 53 answer.
 import { OTHER_PLUGINS, setupProblem, SIMULATED_PLUGINS } from './corefile-rules.ts';
-import type { PluginBlock, ServerBlock } from './corefile-types.ts';
+import type { IsBefore, PluginBlock, ServerBlock } from './corefile-types.ts';
 
 export type Corefile = { readonly ok: true; readonly servers: readonly ServerBlock[] } | { readonly ok: false; readonly problem: string };
 
 const KNOWN = new Set(`${SIMULATED_PLUGINS} ${OTHER_PLUGINS}`.split(/\s+/));
 
-export function readCorefile(text: string, path: string): Corefile {
+/** Without `isBefore`, it reads the file as the newest CoreDNS does. */
+export function readCorefile(text: string, path: string, isBefore: IsBefore = () => false): Corefile {
   const servers: ServerBlock[] = [];
   let plugins: PluginBlock[] | undefined;
   let inner: (readonly string[])[] | undefined;
@@ -34,7 +35,7 @@ export function readCorefile(text: string, path: string): Corefile {
     }
   }
   if (plugins !== undefined) return fail(path, text.trimEnd().split('\n').length - 1, "Unexpected EOF, expecting '}'");
-  const problem = setupProblem(servers, path);
+  const problem = setupProblem(servers, path, isBefore);
   return problem === undefined ? { ok: true, servers } : { ok: false, problem };
 }
 

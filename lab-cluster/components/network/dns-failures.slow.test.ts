@@ -1,4 +1,4 @@
-// Tests how DNS fails in a whole cluster, and what earlier generations did.
+// Tests how DNS fails in a whole cluster.
 import { describe, expect, test } from 'vitest';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { ClusterOptions } from '../../index.ts';
@@ -28,10 +28,6 @@ describe('a query without an answer', () => {
     const run = shellAfter(`${CLIENT}; sleep 20; kubelab fault apply stop-dns`);
     expect(run(DIG)).toBe(failure('timed out'));
     expect(run('kubectl exec client -- nslookup web')).not.toContain('refused');
-  });
-
-  test('always times out in generation 7', () => {
-    expect(shellAfter(NO_PODS, { generation: 7 })(DIG)).toBe(failure('timed out'));
   });
 });
 
@@ -72,9 +68,5 @@ describe("a node's resolv.conf", () => {
   test('must exist before a pod gets a sandbox', () => {
     const run = shellAfter(`${useFile('/etc/nope')}; kubectl run web --image=nginx:1.27; sleep 10`);
     expect(run('kubectl events')).toContain('Failed to create pod sandbox: open /etc/nope: no such file or directory');
-  });
-
-  test('has no effect in generation 7', () => {
-    expect(shellAfter(LOOP, { generation: 7 })(READY)).toBe('true true');
   });
 });

@@ -112,7 +112,7 @@ export interface PacketOrder {
   readonly skipsPolicies?: boolean;
   /** Reading the body stops after this many. */
   readonly maxBytes?: number;
-  /** Set by `requestAction`. Without it, as in earlier histories, the packet only opens a connection. */
+  /** Set by `requestAction`. Without it, the packet only opens a connection. */
   readonly asksServer?: boolean;
 }
 

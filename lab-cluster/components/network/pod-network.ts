@@ -1,6 +1,5 @@
 // The network of a pod as its programs use it: asks CoreDNS, and connects through kube-proxy's rules with servers in other pods and on the
 // simulated internet.
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { TrafficCauses } from './traffic-causes.ts';
 import { isInRange } from '../../base/sim/address.ts';
 import type { Context, Sim, Task } from '../../base/sim/sim.ts';
@@ -70,7 +69,6 @@ const SERVICE_RANGE = '10.96.0.0/16';
 /** How long Linux tries to connect, and how long a resolver waits for an answer. */
 const CONNECT_MS = 127_000;
 const DNS_MS = 5_000;
-const RETRIED_MS = 63_000;
 /** The time until Linux notices that no machine has an address. */
 const ARP_MS = 3_070;
 
@@ -123,7 +121,7 @@ export class PodNetwork implements Network {
         yield* sendRecorded(sim, cause, changedWalk(walk, endingIn({ ...(walk.end ?? { type: 'lost' }), query: { name } })));
       const isRefused = walk.outcome === 'refused' || reply?.fault === 'refused';
       if (!isRefused && reply?.fault !== 'timeout') yield* sleep(sim, DNS_MS, cause.background);
-      return { code: 'timeout', records: [], isPortClosed: isRefused && isCorrected(sim, 'RefusedDnsQueries') };
+      return { code: 'timeout', records: [], isPortClosed: isRefused };
     }
     const found = reply.value.records.find((record) => record.type === 'A')?.data;
     if (found !== undefined) causes?.resolved(name);
@@ -157,8 +155,8 @@ export class PodNetwork implements Network {
     }
     const target = this.#targetAt(address, port);
     const title = `Request to ${targetText(target)} from ${pod === undefined ? sim.machine.name : `pod ${pod}`}`;
-    const route = (): ReturnType<typeof routePacket> =>
-      routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, sim.rng);
+    const route = (rng = sim.rng): ReturnType<typeof routePacket> =>
+      routePacket(this.#options.cluster(), { title, target, from, to: address, port, protocol: 'tcp' }, rng);
     const watch = this.#watch(address, purpose);
     const send = (way: PacketWalk): Task<PacketWalk> => (isSteady ? sendQuietly(sim, way) : sendRecorded(sim, cause, way));
     if (!isClients) this.#options.causes?.asks(to);
@@ -166,16 +164,20 @@ export class PodNetwork implements Network {
     let sent = yield* send(walk);
     watch?.sent(sent, this.#options.cluster());
     if (isClients) onClientPacket?.(awaitingReply(sent));
-    // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows it.
-    for (let waitMs = 1000; walk.outcome === 'dropped' && waitMs < CONNECT_MS / 2; waitMs *= 2) {
+    // Linux sends the first packet again, after 1 s, 2 s, 4 s and so on. So a connection succeeds once a policy allows it, or once
+    // kube-proxy has written the rules of the Service.
+    const retryRng = walk.outcome === 'unroutable' && mayGetThrough(walk, address) ? sim.child(`resent to ${to}`).rng : sim.rng;
+    let waitedMs = 0;
+    for (let waitMs = 1000; mayGetThrough(walk, address) && waitMs < CONNECT_MS / 2; waitMs *= 2) {
       yield* sleep(sim, waitMs, cause.background);
-      ({ walk, delivery } = route());
+      waitedMs += waitMs;
+      ({ walk, delivery } = route(retryRng));
       if (delivery === undefined) continue;
       sent = yield* send(walk);
       watch?.sent(sent, this.#options.cluster());
     }
     if (delivery === undefined && refused !== undefined) return refused;
-    if (delivery === undefined) return { ok: false, error: yield* this.#failure(walk, address, cause) };
+    if (delivery === undefined) return { ok: false, error: yield* this.#failure(walk, address, waitedMs, cause) };
     const { machine, packet } = delivery;
     const server = yield* awaken(machine, packet.destination, packet.destinationPort);
     const gate = machine === sim.machine ? undefined : linkGate(sim, machine, this.#options.cluster(), cause.background);
@@ -263,16 +265,14 @@ export class PodNetwork implements Network {
     if (address.startsWith('127.') || address === this.#options.address) return [address];
     const cluster = this.#options.cluster();
     const { walk } = routePacket(cluster, { title: 'ping', from: this.#sender, to: address, port: 0, protocol: 'icmp' }, sim.rng);
-    const followsPacket = isCorrected(sim, 'PingFollowsPacket');
     const home = cluster.machines.find(
-      (machine) => machine.address === address || podNetworkOf(machine).has(address) || (followsPacket && gatewayOf(machine) === address),
+      (machine) => machine.address === address || podNetworkOf(machine).has(address) || gatewayOf(machine) === address,
     );
     const hasNoWay = home !== undefined && walk.outcome === 'unroutable';
-    const hasFalseReply = hasNoWay && !followsPacket;
-    this.#recorder?.notePing(address, home === undefined ? walk : answeredPing(walk), hasFalseReply);
+    this.#recorder?.notePing(address, home === undefined ? walk : answeredPing(walk));
     if (walk.outcome === 'answered') return [gatewayOf(sim.machine), ROUTER_ADDRESS, address];
-    if (home === undefined || walk.outcome === 'dropped' || (hasNoWay && followsPacket)) return 'silent';
-    if (followsPacket && address === gatewayOf(sim.machine)) return [address];
+    if (home === undefined || walk.outcome === 'dropped' || hasNoWay) return 'silent';
+    if (address === gatewayOf(sim.machine)) return [address];
     const between = home === sim.machine || home.address === address ? [] : [home.address];
     return [gatewayOf(sim.machine), ...between, address];
   }
@@ -302,13 +302,19 @@ export class PodNetwork implements Network {
   }
 
   /** Waits as long as Linux until it reports the error. */
-  *#failure({ outcome }: PacketWalk, address: Bytes, { background }: Context): Task<Errno> {
-    const { sim } = this.#options;
-    if (outcome === 'refused') return 'ECONNREFUSED';
-    // A port that a Service does not have matches no rule of kube-proxy, so the packet leaves the node and is lost.
-    const isAbsent = outcome === 'unroutable' && !isInRange(address, SERVICE_RANGE);
-    // After a dropped packet, 63 s have passed with further attempts.
-    yield* sleep(sim, isAbsent ? ARP_MS : CONNECT_MS - (outcome === 'dropped' ? RETRIED_MS : 0), background);
+  *#failure(walk: PacketWalk, address: Bytes, waitedMs: number, { background }: Context): Task<Errno> {
+    if (walk.outcome === 'refused') return 'ECONNREFUSED';
+    const isAbsent = walk.outcome === 'unroutable' && !isInRange(address, SERVICE_RANGE);
+    yield* sleep(this.#options.sim, isAbsent ? ARP_MS : CONNECT_MS - waitedMs, background);
     return isAbsent ? 'EHOSTUNREACH' : 'ETIMEDOUT';
   }
+}
+
+/**
+ * Whether sending the packet again can help: after a drop, or if no rule of kube-proxy has matched the address of a Service. A packet that
+ * was sent on to a pod keeps that pod, even if it is gone.
+ */
+function mayGetThrough({ outcome, hops }: PacketWalk, address: Bytes): boolean {
+  if (outcome !== 'unroutable') return outcome === 'dropped';
+  return isInRange(address, SERVICE_RANGE) && hops.every(({ destination }) => destination.startsWith(`${address}:`));
 }

@@ -1,4 +1,4 @@
-// The file system on a disk that outlives pods. It counts its changes, so that it is saved only when it has changed.
+// A file system that is saved with the cluster. It counts its changes, so that it is saved only when it has changed.
 import type { Inode } from '../../unix/files/inode.ts';
 import { Volume } from '../../unix/files/volume.ts';
 

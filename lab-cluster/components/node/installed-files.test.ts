@@ -6,17 +6,18 @@ import { filesOf } from '../../unix/files/volume-files.ts';
 import { hostReader, isAsInstalled, readHostFile } from './host-reader.ts';
 import { type InstalledFiles, installFiles } from './installed-files.ts';
 import { hasHostFiles, hostFiles } from './pod-volumes.ts';
+import type { SavedFiles } from '../../unix/files/saved-entries.ts';
 import { SAVED_SLOT, saveHostFiles } from './saved-host-files.ts';
 
 const FILES: InstalledFiles = {
-  '/opt/tool/a': { content: 'first', isInEarlierSaves: true },
+  '/opt/tool/a': { content: 'first' },
   '/opt/tool/b': { content: () => 'second', mode: 0o600 },
   '/opt/link': { link: 'tool' },
 };
 
-function machineWith(files: InstalledFiles, saved?: string): Machine {
+function machineWith(files: InstalledFiles, saved?: SavedFiles): Machine {
   const machine = createKernel({ seed: 1 }).machine('node-1', '10.0.1.1');
-  if (saved !== undefined) machine.disk.set(SAVED_SLOT, JSON.parse(saved));
+  if (saved !== undefined) machine.disk.set(SAVED_SLOT, saved);
   installFiles(machine, () => [files]);
   return machine;
 }
@@ -30,7 +31,7 @@ test('makes a content once, at its first reading, and not for listing, writing b
   const machine = machineWith({ '/opt/key': { content: () => `key ${++count}` } });
   filesOn(machine).writeFile('/opt/other', 'x');
   expect([hostReader(machine).list('/opt'), isAsInstalled(machine, '/opt/key')]).toEqual([['cni', 'key', 'other'], true]);
-  expect([saveHostFiles(machine)?.includes('/opt/key'), count]).toEqual([false, 0]);
+  expect([saveHostFiles(machine)?.some(([path]) => path === '/opt/key'), count]).toEqual([false, 0]);
   expect(read(machine, '/opt/key', '/opt/key')).toEqual(['key 1', 'key 1']);
 });
 
@@ -77,22 +78,14 @@ test('keeps changed, moved and deleted files through two savings, and adds the f
   expect(filesOn(third).facts('/opt/moved')).toMatchObject({ value: { mode: 0o600 } });
 });
 
-test('adds to a whole disk of an earlier release only the files that this release lacked', () => {
-  const whole = [
-    ['/', 0o755, 0, 0, 0, 'folder', ''],
-    ['/mine', 0o644, 0, 0, 0, 'file', 'kept'],
-  ];
-  expect(read(machineWith(FILES, JSON.stringify(whole)), '/mine', '/opt/tool/a', '/opt/tool/b')).toEqual(['kept', 'ENOENT', 'second']);
-});
-
-test('a machine with more than 8 MiB keeps the changes to its system, without the files that are too big', () => {
-  const machine = machineWith({ '/etc/tool/old': { content: 'installed' } });
+test('a machine keeps a large file, and all other changes beside it', () => {
+  const installed = { '/etc/tool/old': { content: 'installed' } };
+  const machine = machineWith(installed);
   const files = filesOn(machine);
-  for (const folder of ['/var', '/var/lib', '/var/lib/kubelet', '/data']) files.makeFolder(folder);
+  const large = 'x'.repeat(9 << 20);
   files.remove('/etc/tool/old');
-  const paths = ['/etc/tool/new', '/var/lib/kubelet/config.yaml', '/data/small'];
-  for (const path of paths) files.writeFile(path, 'mine');
-  files.writeFile('/etc/big', 'x'.repeat(9 << 20));
-  const opened = machineWith({ '/etc/tool/old': { content: 'installed' } }, saveHostFiles(machine));
-  expect(read(opened, ...paths, '/etc/big', '/etc/tool/old')).toEqual(['mine', 'mine', 'ENOENT', 'ENOENT', 'ENOENT']);
+  files.writeFile('/mnt/small', 'mine');
+  files.writeFile('/etc/large', large);
+  const [small, removed, kept] = read(machineWith(installed, saveHostFiles(machine)), '/mnt/small', '/etc/tool/old', '/etc/large');
+  expect([small, removed, kept === large]).toEqual(['mine', 'ENOENT', true]);
 });

@@ -1,7 +1,7 @@
 // How a provider describes the files that it installs on a machine.
 import type { Bytes } from '../../unix/open-file.ts';
 
-export type InstalledFile = (
+export type InstalledFile =
   | {
       /** A function must give the same text at any time, also after the cluster was saved and opened. */
       readonly content: Bytes | (() => Bytes);
@@ -9,11 +9,7 @@ export type InstalledFile = (
       readonly mode?: number;
     }
   | { readonly link: Bytes }
-  | { readonly isFolder: true; readonly mode?: number }
-) & {
-  /** Releases that saved whole disks had this file already. If such a disk lacks it, its user deleted it. */
-  readonly isInEarlierSaves?: true;
-};
+  | { readonly isFolder: true; readonly mode?: number };
 
 /** By absolute path. The folders on the way to a file need no entries. */
 export type InstalledFiles = Readonly<Record<string, InstalledFile>>;

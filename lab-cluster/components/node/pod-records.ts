@@ -1,6 +1,6 @@
 // What happened inside each pod, by its UID: starts, exits, probes, hooks, signals, mounts, pulls, back-off and Services' rules.
 // Only observers read these records, so no decision may depend on them.
-// Probes, hooks, signals and updates of volumes have no spans, because new spans would change the hashes of saved histories.
+// Probes, hooks, signals and updates of volumes have no spans, so only these records tell of them.
 import type { Container } from '../../api/core/pod/spec/container.ts';
 import type { RestartPolicy } from '../../api/core/pod/spec/pod-spec.ts';
 import { slot } from '../../base/sim/machine.ts';

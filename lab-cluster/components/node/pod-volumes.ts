@@ -4,7 +4,7 @@ import type { Sim } from '../../base/sim/sim.ts';
 import { type Payload, type PayloadFile, writeAtomically } from '../../unix/files/atomic-writer.ts';
 import { LateVolume } from '../../unix/files/late-volume.ts';
 import { filesOf } from '../../unix/files/volume-files.ts';
-import { Volume } from '../../unix/files/volume.ts';
+import type { Volume } from '../../unix/files/volume.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
 import { makeFolders } from './make-folders.ts';
@@ -94,7 +94,7 @@ export class EmptyDir implements PodVolume {
   readonly source: Bytes;
   readonly type: Bytes;
   readonly options: EmptyDirOptions;
-  #volume: Volume | undefined;
+  #volume: DiskVolume | undefined;
 
   constructor(options: EmptyDirOptions) {
     this.options = options;
@@ -112,10 +112,10 @@ export class EmptyDir implements PodVolume {
     return this.options.isInMemory ? 0 : (this.#volume?.ownBytes ?? 0);
   }
 
-  get volume(): Volume {
+  get volume(): DiskVolume {
     const { isInMemory, maxBytes, group } = this.options;
     this.#volume ??= withRoot(
-      new Volume({ isInMemory, ...(maxBytes === undefined ? {} : { maxBytes }) }),
+      new DiskVolume({ isInMemory, ...(maxBytes === undefined ? {} : { maxBytes }) }),
       isInMemory ? 0o1777 : 0o777,
       group,
     );
@@ -247,7 +247,7 @@ export function giveToGroup(volume: Volume, folder: Bytes, gid: number, nowS: nu
 }
 
 /** Models SetVolumeOwnership of pkg/volume/volume_linux.go. */
-function withRoot(volume: Volume, mode: number, group: number | undefined): Volume {
+function withRoot<Made extends Volume>(volume: Made, mode: number, group: number | undefined): Made {
   const files = filesOf(volume, { nowS: 0 });
   files.changeMode('/', group === undefined ? mode : mode | SET_GROUP);
   if (group !== undefined) files.changeOwner('/', { gid: group });

@@ -1,50 +1,22 @@
-// Turns the files of a disk into a text, and back. The text is kept until something on the disk changes.
+// Lists the files of a volume as plain data, and writes them back. The list shares the contents with the volume, so it costs little.
 import { filesOf } from '../../unix/files/volume-files.ts';
 import type { Bytes } from '../../unix/open-file.ts';
 import { DiskVolume, FILES_SLOT } from './disk-volume.ts';
 import type { Files } from '../../unix/files/files.ts';
 import type { Inode } from '../../unix/files/inode.ts';
+import type { SavedEntry, SavedFiles } from '../../unix/files/saved-entries.ts';
 import { ROOT, type Volume } from '../../unix/files/volume.ts';
 
-/** Path, permissions, owner, group, time of the last change; then the content of a file, the target of a link, or nothing. */
-type Entry = readonly [
-  path: string,
-  mode: number,
-  uid: number,
-  gid: number,
-  modifiedAt: number,
-  type: 'file' | 'link' | 'folder' | 'deleted',
-  content: string,
-];
+const lists = new WeakMap<DiskVolume, { readonly changes: number; readonly files: SavedFiles }>();
 
-export type SavedFiles = readonly Entry[];
-
-/** A disk with more on it is saved without its files, because each change would write all of them again. */
-export const MAX_SAVED_BYTES = 8 * 1024 * 1024;
-
-const texts = new WeakMap<DiskVolume, { readonly changes: number; readonly text: string | undefined }>();
-
-/** Undefined if nothing was written, or if `list` gives nothing. */
-export function saveFiles(
-  disk: ReadonlyMap<string, unknown>,
-  list: (volume: Volume) => SavedFiles | undefined = unlessFull,
-): string | undefined {
-  const volume = disk.get(FILES_SLOT);
-  if (!(volume instanceof DiskVolume) || volume.changes === 0) return undefined;
-  const known = texts.get(volume);
-  if (known?.changes === volume.changes) return known.text;
-  const entries = list(volume);
-  const text = entries && JSON.stringify(entries);
-  texts.set(volume, { changes: volume.changes, text });
-  return text;
-}
-
-function unlessFull(volume: Volume): SavedFiles | undefined {
-  return volume.usedBytes > MAX_SAVED_BYTES ? undefined : entriesOf(volume);
-}
-
-export function isSavedFiles(value: unknown): value is SavedFiles {
-  return Array.isArray(value) && value.every((entry) => Array.isArray(entry) && entry.length === 7);
+/** Returns the same list until the volume changes. Undefined if nothing was written. */
+export function saveFiles(volume: DiskVolume, base?: Volume): SavedFiles | undefined {
+  if (volume.changes === 0) return undefined;
+  const known = lists.get(volume);
+  if (known?.changes === volume.changes) return known.files;
+  const files = entriesOf(volume, base);
+  lists.set(volume, { changes: volume.changes, files });
+  return files;
 }
 
 export function loadFiles(disk: Map<string, unknown>, saved: SavedFiles, maxBytes?: number): void {
@@ -53,21 +25,28 @@ export function loadFiles(disk: Map<string, unknown>, saved: SavedFiles, maxByte
   disk.set(FILES_SLOT, volume);
 }
 
+/** The limits of the volume do not apply, because a refused write would lose a saved file. */
 export function writeEntries(volume: Volume, saved: SavedFiles): void {
   const clock = { nowS: 0 };
   const files = filesOf(volume, clock);
-  for (const [path, mode, uid, gid, modifiedAt, type, content] of saved) {
-    clock.nowS = modifiedAt;
-    const present = files.linkFacts(path);
-    if (present.ok && (present.value.type !== type || type === 'link')) removeTree(files, path);
-    if (type === 'deleted') continue;
-    if (type === 'link') files.symbolicLink(content, path);
-    else if (type === 'file') files.writeFile(path, content);
-    else if (path !== '/') files.makeFolder(path, mode);
-    if (type === 'link') continue;
-    files.changeOwner(path, { uid, gid });
-    files.changeMode(path, mode);
-  }
+  volume.withoutLimits(() => {
+    for (const entry of saved) {
+      clock.nowS = entry[4];
+      writeEntry(files, entry);
+    }
+  });
+}
+
+function writeEntry(files: Files, [path, mode, uid, gid, , type, content]: SavedEntry): void {
+  const present = files.linkFacts(path);
+  if (present.ok && (present.value.type !== type || type === 'link')) removeTree(files, path);
+  if (type === 'deleted') return;
+  if (type === 'hardLink') return void files.link(content, path);
+  if (type === 'link') files.symbolicLink(content, path);
+  else if (type === 'file') files.writeFile(path, content);
+  else if (path !== '/') files.makeFolder(path, mode);
+  files.changeOwner(path, { uid, gid }, 'link');
+  if (type !== 'link') files.changeMode(path, mode);
 }
 
 export function removeTree(files: Files, path: Bytes): void {
@@ -84,21 +63,31 @@ export function copyFiles(from: ReadonlyMap<string, unknown>, to: Map<string, un
 
 /** With `base`, only what differs from that volume, on which `volume` lies. */
 export function entriesOf(volume: Volume, base?: Volume): SavedFiles {
-  const entries: Entry[] = [];
+  const entries: SavedEntry[] = [];
+  const firstPaths = new Map<number, Bytes>();
   const visit = (path: Bytes, inode: Inode, installed: Inode | undefined): void => {
     const { type, mode, uid, gid, modifiedAt } = inode;
     // Sockets and pipes are of no use without their processes.
     if (type !== 'file' && type !== 'link' && type !== 'folder') return;
-    if (inode !== installed)
-      entries.push([path || '/', mode, uid, gid, modifiedAt, type, type === 'file' ? inode.content : type === 'link' ? inode.target : '']);
+    if (inode !== installed) {
+      const firstPath = firstPaths.get(inode.number);
+      const facts = [path || '/', mode, uid, gid, modifiedAt] as const;
+      entries.push(firstPath === undefined ? [...facts, type, contentOf(inode)] : [...facts, 'hardLink', firstPath]);
+      if (type === 'file' && inode.links > 1) firstPaths.set(inode.number, firstPath ?? path);
+    }
     if (type !== 'folder') return;
     const before = installed?.type === 'folder' ? installed.entries : new Map<Bytes, number>();
-    for (const name of before.keys()) if (!inode.entries.has(name)) entries.push([`${path}/${name}`, 0, 0, 0, 0, 'deleted', '']);
-    for (const name of [...inode.entries.keys()].sort()) {
-      const number = before.get(name);
-      visit(`${path}/${name}`, volume.get(inode.entries.get(name) ?? ROOT), number === undefined ? undefined : base?.get(number));
+    for (const name of [...new Set([...before.keys(), ...inode.entries.keys()])].sort()) {
+      const [number, earlier] = [inode.entries.get(name), before.get(name)];
+      if (number === undefined) entries.push([`${path}/${name}`, 0, 0, 0, 0, 'deleted', '']);
+      else visit(`${path}/${name}`, volume.get(number), earlier === undefined ? undefined : base?.get(earlier));
     }
   };
   visit('', volume.get(ROOT), base?.get(ROOT));
   return entries;
+}
+
+function contentOf(inode: Inode): string {
+  if (inode.type === 'file') return inode.content;
+  return inode.type === 'link' ? inode.target : '';
 }

@@ -5,7 +5,7 @@ import type { InstalledFiles } from './installed-types.ts';
 import { machineIdentity } from './kubelet/machine-identity.ts';
 
 /** What a Linux machine with a kubelet has, and node agents mount. Each folder stands after its parent. Simplified: most are empty. */
-export const SYSTEM_FOLDERS: readonly string[] = [
+const SYSTEM_FOLDERS: readonly string[] = [
   ...['/boot', '/dev/net', '/dev/shm', '/etc/cni', '/etc/cni/net.d', '/etc/ssl', '/etc/ssl/certs', '/etc/systemd'],
   ...['/opt/cni', '/opt/cni/bin', '/proc/sys', '/proc/sys/kernel', '/proc/sys/net', '/run/lock', '/run/systemd', '/run/udev'],
   ...['/sys/class', '/sys/devices', '/sys/fs', '/sys/fs/bpf', '/sys/fs/cgroup', '/sys/module'],

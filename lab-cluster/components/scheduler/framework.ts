@@ -54,9 +54,7 @@ export interface Refusal {
 
 /** `skip`: the plugin does not apply to this pod. `only`: no other nodes need to be checked. */
 export type Prepared<State> =
-  | { readonly state: State; readonly only?: ReadonlySet<string> }
-  | { readonly skip: true }
-  | { readonly refusal: Refusal };
+  { readonly state: State; readonly only?: ReadonlySet<string> } | { readonly skip: true } | { readonly refusal: Refusal };
 
 export const SKIP = { skip: true } as const;
 

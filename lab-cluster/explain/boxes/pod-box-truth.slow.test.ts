@@ -13,10 +13,10 @@ const UNREPORTED_START_ERROR = 88_591;
 const DROPPED_OUTPUTS = 82_132;
 /** A probe of this pod runs just after its container has ended. */
 const PROBE_AFTER_EXIT = 25_628;
-const WRITTEN_SEEDS = [UNREPORTED_START_ERROR, DROPPED_OUTPUTS, PROBE_AFTER_EXIT];
+const WRITTEN_SEEDS = [DROPPED_OUTPUTS, PROBE_AFTER_EXIT];
 /** A probe of this pod fails more often than its record holds times. */
 const LONG_FAILURE = 54_574;
-const cases = [...new Set([...sampleSeeds('pod boxes', SEEDS), ...WRITTEN_SEEDS, LONG_FAILURE])].map((seed) => ({
+const cases = [...new Set([...sampleSeeds('pod boxes', SEEDS), ...WRITTEN_SEEDS, UNREPORTED_START_ERROR, LONG_FAILURE])].map((seed) => ({
   seed,
   kubernetes: (seed % 2 ? NEWEST_RELEASE : BASE_RELEASE).minor,
 }));

@@ -49,7 +49,7 @@ describe('the picture of a pod', () => {
 
   test('invents no port for an unknown program, and keeps long names readable', () => {
     const setup = `kubectl create service clusterip my-mysql-exporter --tcp=80:9104; kubectl set selector svc my-mysql-exporter app=web
-${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/exporter:1', readinessProbe: {httpGet: {port: 9104}, periodSeconds: 1}}]")}`;
+${barePod('web', "containers: [{name: prometheus-mysql-exporter, image: 'acme/exporter:1', ports: [{containerPort: 9104}], readinessProbe: {httpGet: {port: 9104}, periodSeconds: 1}}]")}`;
     const pod = new PodBoxLab().play({ setup });
     expect(wordsIn(paintBox(pod, USUAL))).toContain('Service my-mysql-exporter');
     expect(pod.point.cardActions.map(({ label }) => label)).toContain('Make it fail');

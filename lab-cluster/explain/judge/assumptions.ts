@@ -2,7 +2,7 @@
 import type { Job } from '../../api/batch/job/types.ts';
 import type { KubeNode } from '../../api/core/node/types.ts';
 import type { Pod } from '../../api/core/pod/types.ts';
-import type { KubeObject } from '../../api/shared/object/object.ts';
+import { controllerOf, type KubeObject } from '../../api/shared/object/object.ts';
 import { releaseOfVersion } from '../../api/shared/releases/release.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import { servicesBehind } from '../../manifests/application/assumptions/assumed-backends.ts';
@@ -13,29 +13,59 @@ import { workloadOf } from '../../manifests/application/workload.ts';
 import { withDistinctKind } from '../view-model/namesake.ts';
 import { mistakeIdentityOf } from './cause.ts';
 import { unprovenRestart } from './facts/pods/pod-restarted.ts';
+import { madeUpAnswers } from './made-up-answers.ts';
 import { containerOf } from './mistakes.ts';
 import { containerNamed, ownedBy, podsBehind } from './owned-pods.ts';
 import { type Finding, isHarmless, type Remark, type WhySource } from './question.ts';
+import { type Assumed, placeholderAssumption, uncheckedSettings } from './recorded-assumptions.ts';
 import type { WhyAssumption } from './why-types.ts';
 import { despiteText, gapText, runAssumptions } from './wording/assumptions.ts';
 import { sentence } from './words.ts';
+import { withoutSecretValues } from './hidden-secrets.ts';
 
-export type Assumed = Pick<Assumption, 'name' | 'facts' | 'text' | 'summary' | 'next'>;
+/** Simplified: of an object with more sorts of pods, only the first are read. */
+const MAX_SAMPLES = 10;
 
 export function assumptionsOf(stored: KubeObject, source: WhySource): readonly Assumed[] {
   const object = withDistinctKind(stored);
   const application = source.application();
   const parents = workloadOf(object) === undefined ? servicesBehind(object, application.around) : [object];
-  // The replicas of a workload run the same programs.
-  const pods = parents.flatMap((parent) => podsBehind(parent, source).slice(0, 1));
+  const pods = parents.flatMap((parent) => samplePods(parent, source));
   const all = [
-    ...application.assumptionsOf(stored),
-    ...pods.flatMap((pod) => ofContainers(pod, source)),
+    ...application.assumptionsOf(stored).map((assumption) => asRecorded(assumption, pods, source)),
+    ...pods.flatMap((pod) => [...ofContainers(pod, source), ...uncheckedSettings(pod, source)]),
+    ...madeUpAnswers(object, source),
     ...ofSettings(object, source),
     ...ofSkew(object, source),
     ...ofSchedule(object, source),
   ];
   return distinctAssumptions(all);
+}
+
+/** The replicas of one revision run the same programs, so one pod stands for them. One that has started has records. */
+function samplePods(parent: KubeObject, source: WhySource): readonly Pod[] {
+  const samples = new Map<string, Pod>();
+  for (const pod of podsBehind(parent, source)) {
+    const revision = controllerOf(pod)?.uid ?? pod.metadata.uid;
+    const known = samples.get(revision);
+    if (known === undefined ? samples.size < MAX_SAMPLES : known.status.phase === 'Pending') samples.set(revision, pod);
+  }
+  return [...samples.values()];
+}
+
+/** The model knows only that an image is unknown. The record of a container says what has run in its place. */
+function asRecorded(assumption: Assumption, pods: readonly Pod[], source: WhySource): Assumed {
+  const { name, object, path } = assumption;
+  if (name !== 'unknown-image' && name !== 'stand-in-image') return assumption;
+  const { around } = source.application();
+  const owner = around.topOwner(object).metadata.uid;
+  for (const pod of pods.filter((each) => around.topOwner(each).metadata.uid === owner)) {
+    const container = containerNamed(pod, containerOf(assumption));
+    if (container === undefined || container.image !== valueAt(object, path)) continue;
+    const recorded = placeholderAssumption(name, pod, container, source);
+    if (recorded !== undefined) return recorded;
+  }
+  return assumption;
 }
 
 /** The assumption that a controller which the simulation does not run looks after the object. */
@@ -118,11 +148,15 @@ function ofSettings(object: KubeObject, source: WhySource): readonly Assumed[] {
 
 function ofContainers(pod: Pod, source: WhySource): readonly Assumed[] {
   const unknown = assumptionsAbout('image', pod, source);
-  return source.containers(pod).flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
+  const forgotten = (source.evidence?.(pod) ?? []).flatMap(({ name, gaps, isFromBeforeReload }) =>
+    isFromBeforeReload ? [{ name, isPlaceholder: gaps.some(({ type }) => type === 'placeholder'), limits: [] }] : [],
+  );
+  return [...source.containers(pod), ...forgotten].flatMap(({ name, isPlaceholder, limits: [line] }): readonly Assumed[] => {
     if (unknown.some((assumption) => containerOf(assumption) === name)) return [];
     const container = containerNamed(pod, name);
     if (isPlaceholder && container !== undefined)
       return [{ name: 'unknown-program', ...programAssumptions.unknownProgram({ image: container.image, container: name }) }];
-    return line === undefined ? [] : [{ name: 'limit', ...runAssumptions.hitLimit({ container: name, line }) }];
+    if (line === undefined) return [];
+    return [{ name: 'limit', ...runAssumptions.hitLimit({ container: name, line: withoutSecretValues(line, pod, source) }) }];
   });
 }

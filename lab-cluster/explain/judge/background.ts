@@ -22,7 +22,7 @@ import { podRestarted } from './facts/pods/pod-restarted.ts';
 import { autoscalerOf } from './facts/workloads/autoscaler-idle.ts';
 import { skippedNodes } from './facts/workloads/workload-incomplete.ts';
 import { bindingsOfRole } from './healthy/access.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
+import { shownEventMessage } from './hidden-secrets.ts';
 import { changeDateMs, eventDateMs, newestEvent, newestWarning } from './object-events.ts';
 import { allPodsOf, formerPodsOf, oldestPod, ownedBy, restartsOf } from './owned-pods.ts';
 import type { WhySource } from './question.ts';
@@ -83,7 +83,7 @@ function recentWarning(subject: KubeObject, source: WhySource): Note {
   const event = newestWarning(source, subject);
   const isCurrent = eventDateMs(event) > changeDateMs(subject) && source.dateMs - eventDateMs(event) < RECENT_MS;
   if (event === undefined || !isCurrent) return undefined;
-  const warning = { reason: event.reason, message: withoutSecretValues(event.message?.trim() ?? '', subject, source) };
+  const warning = { reason: event.reason, message: shownEventMessage(event, subject, source).trim() };
   return backgroundNotes.warned({ subject, warning });
 }
 

@@ -6,8 +6,8 @@ import type { CauseOrigin } from '../../base/causes/entry.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { type Cause, mistakeIdentityOf, objectIdentityOf } from './cause.ts';
 import { checkedFields } from './checked-fields.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
-import type { Facts, WhySource } from './question.ts';
+import { shownStartFailure, withoutSecretValues } from './hidden-secrets.ts';
+import type { Facts, Symptom, WhySource } from './question.ts';
 import type { Why } from './why-types.ts';
 
 export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySource): Cause {
@@ -18,15 +18,21 @@ export function causeOfFinding(facts: Facts, asked: KubeObject, source: WhySourc
     object: objectIdentityOf(subject),
     container,
     field,
-    evidence: (symptom?.lines ?? []).map((line) => (symptom?.container === undefined ? line : withoutSecretValues(line, subject, source))),
+    evidence: symptom === undefined ? [] : shownLines(symptom, subject, source),
     checked: checkedFields(facts, subject, source),
     mistake: mistake && mistakeIdentityOf(mistake),
+    ...(facts.disagreement && { disagreement: facts.disagreement }),
     behind: behind && causeOfFinding(behind, asked, source),
   };
 }
 
-function provenOrigin({ isAssumed, mistake }: Facts): CauseOrigin | undefined {
-  if (isAssumed === true) return 'gap';
+function shownLines({ kind, container, lines = [] }: Symptom, subject: KubeObject, source: WhySource): readonly string[] {
+  if (container === undefined) return lines;
+  return lines.map((line) => (kind === 'config' ? shownStartFailure : withoutSecretValues)(line, subject, source));
+}
+
+function provenOrigin({ isAssumed, mistake, disagreement }: Facts): CauseOrigin | undefined {
+  if (isAssumed === true || disagreement !== undefined) return 'gap';
   return mistake && (mistake.isOfCluster === true ? 'cluster' : 'manifest');
 }
 
@@ -44,6 +50,7 @@ function faultyFieldOf(object: KubeObject, cause: Cause): Path | undefined {
 /** The cause, and where the user has written what it points to. */
 export function located(facts: Facts, asked: KubeObject, source: WhySource): Required<Pick<Why, 'cause' | 'place'>> {
   const cause = causeOfFinding(facts, asked, source);
+  if (cause.disagreement !== undefined) return { cause, place: cause.disagreement.asking };
   if (cause.mistake !== undefined) return { cause, place: { object: cause.mistake.object, path: cause.mistake.path } };
   const owner = source.application().around.topOwner(facts.subject ?? asked);
   return { cause, place: { object: objectIdentityOf(owner), path: faultyFieldOf(owner, cause) ?? [] } };

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { ObservedName } from '../../base/causes/catalogue.ts';
 import type { CauseOrigin } from '../../base/causes/entry.ts';
-import type { Mistake, ObjectName } from '../../manifests/application/model-types.ts';
+import type { FieldEdit, Mistake, ObjectName } from '../../manifests/application/model-types.ts';
 
 export interface Cause {
   readonly name: ObservedName;
@@ -19,8 +19,25 @@ export interface Cause {
   readonly checked: readonly CheckedField[];
   /** The mistake in the manifests that explains it. */
   readonly mistake?: MistakeIdentity | undefined;
+  /** Two lines that contradict each other. Only the real program could tell which one is wrong, so this proves no mistake. */
+  readonly disagreement?: Disagreement | undefined;
   /** What is wrong with the Service that the program calls. */
   readonly behind?: Cause | undefined;
+}
+
+/** A probe or a Service asks for a port on which the placeholder of an unknown program doesn't listen. */
+export interface Disagreement {
+  /** The port of the probe, or the targetPort, where the user has written it. */
+  readonly asking: WrittenField;
+  /** The containerPort that says otherwise. Absent if the container declares none. */
+  readonly declared?: WrittenField | undefined;
+  /** These change the object of `asking` so that the lines agree. Empty unless one repair is the obvious one. */
+  readonly edits: readonly FieldEdit[];
+}
+
+interface WrittenField {
+  readonly object: ObjectIdentity;
+  readonly path: Path;
 }
 
 export interface CheckedField {
@@ -44,6 +61,10 @@ export interface MistakeIdentity extends Pick<Mistake, 'name' | 'path'> {
 /** The cause, and then those behind it. */
 export function chainOf(cause: Cause | undefined): readonly Cause[] {
   return cause === undefined ? [] : [cause, ...chainOf(cause.behind)];
+}
+
+export function disagreementIn(cause: Cause | undefined): Disagreement | undefined {
+  return chainOf(cause).find(({ disagreement }) => disagreement !== undefined)?.disagreement;
 }
 
 export function isCausedBy(cause: Cause | undefined, mistake: Mistake): boolean {

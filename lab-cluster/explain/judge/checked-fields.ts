@@ -6,7 +6,7 @@ import { kindKeyOf } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import type { ManifestPlace } from '../../pictures/inside/box-types.ts';
 import { type CheckedField, objectIdentityOf } from './cause.ts';
-import { withoutSecretValues } from './hidden-secrets.ts';
+import { repeatsValueOf, secretsNear } from './hidden-secrets.ts';
 import { isPrivateField, looksPrivate } from './private-fields.ts';
 import type { Facts, WhySource } from './question.ts';
 
@@ -68,7 +68,8 @@ export function isPrivateValue(object: KubeObject, path: Path, source: WhySource
   const value = valueAt(object, path);
   if (value === undefined) return false;
   const text = JSON.stringify(value);
-  if (object.kind === 'Secret' || withoutSecretValues(text, object, source) !== text) return true;
+  if (object.kind === 'Secret') return true;
+  if (repeatsValueOf(secretsNear(object, source), path, value)) return !isPlainAddress({ object, path }, source);
   const field = JSON.stringify([path, value]);
   const isReference = path.includes('valueFrom') || (path.at(-1) === 'name' && path.at(-3) === 'env');
   if (PROGRAM_INPUT.test(field)) return !isReference && !isPlainAddress({ object, path }, source);

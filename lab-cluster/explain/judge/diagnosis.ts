@@ -64,10 +64,13 @@ export function defineCausesOf<T extends Wording>(state: string, wording: T): St
   return defineCauses(Object.fromEntries(stated)) as Stated<T>;
 }
 
-/** The same cause, worded with what `show` makes of each text in its evidence. */
-export function withShownEvidence<T extends Diagnosed>(cause: T, show: (text: string) => string): T {
+/** The same cause, worded with what `show` makes of the texts in these fields of its evidence. */
+export function withShownEvidence<T extends Diagnosed>(cause: T, fields: readonly string[], show: (text: string) => string): T {
   const { diagnosis } = cause;
-  const entries = Object.entries(diagnosis.evidence ?? {}).map(([key, value]) => [key, typeof value === 'string' ? show(value) : value]);
+  const entries = Object.entries(diagnosis.evidence ?? {}).map(([key, value]) => [
+    key,
+    typeof value === 'string' && fields.includes(key) ? show(value) : value,
+  ]);
   return { ...cause, diagnosis: { ...diagnosis, [WORDS]: () => diagnosis[WORDS](Object.fromEntries(entries)) } };
 }
 

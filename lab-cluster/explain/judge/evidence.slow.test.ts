@@ -121,6 +121,14 @@ describe('the advice for a lack of room', () => {
     expect(why(key).verdict, why(key).text).toBe('works');
   });
 
+  test('suggests 500m for a request of 500 CPUs', () => {
+    const { apply, run, why } = start({ workers: 1 });
+    apply(`Deployment billing replicas: 2, ${requests('cpu: 500')}`);
+    run('sleep 60');
+    const { next, repair } = why('deployments/default/billing');
+    expect([next, repair?.command]).toEqual([expect.stringContaining('Request 500m for container'), expect.stringContaining('cpu=500m')]);
+  });
+
   test('leaves the button to a rollback, if an earlier revision has worked', () => {
     const { apply, run, why } = start({ workers: 1 });
     const labelAfter = (amounts: string): string | undefined => {

@@ -139,7 +139,9 @@ function isContradicted(mistake: Mistake, object: KubeObject, source: WhySource)
   const container = containerOf(mistake);
   const assumptions = source.application().assumptionsOf(pod);
   const isAssumed = assumptions.some((each) => container === undefined || containerOf(each) === container);
-  return !isAssumed && !source.containers(pod).some(({ name, isPlaceholder }) => isPlaceholder && name === (container ?? name));
+  const hasGaps = source.evidence?.(pod).some(({ name, gaps }) => gaps.length > 0 && name === (container ?? name)) === true;
+  if (isAssumed || hasGaps) return false;
+  return !source.containers(pod).some(({ name, isPlaceholder }) => isPlaceholder && name === (container ?? name));
 }
 
 /** The model predicts a closed port, and a pod listens there. */

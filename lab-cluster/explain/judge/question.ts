@@ -1,6 +1,6 @@
 // Defines the questions that explain an object's state: why a pod is pending, why a Service has no endpoints. One file asks one question.
 // The answers come from the stored objects and from the trace.
-import type { Pod } from '../../api/core/pod/types.ts';
+import type { ContainerStatus, Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Release } from '../../api/shared/releases/release.ts';
 import type { Path } from '../../api/shared/schema/field-path.ts';
@@ -11,12 +11,14 @@ import type { CurrentFailure } from '../../components/network/current-failures.t
 import type { LoggedRequest } from '../../components/network/request-log.ts';
 import type { StartProblem } from '../../components/node/images/conditions/condition-types.ts';
 import type { ProbeKind } from '../../components/node/pod-records.ts';
+import type { PlaceholderPorts, StartGap } from '../../components/node/runtime/gap-types.ts';
 import type { RejectedNode } from '../../components/scheduler/rejection-types.ts';
 import type { Application } from '../../manifests/application/application.ts';
 import type { AssumptionName, Mistake, Outcome } from '../../manifests/application/model-types.ts';
 import type { Phrase } from '../../pictures/flow-terms.ts';
 import type { ManifestPlace } from '../../pictures/inside/box-types.ts';
 import type { RequestCause } from '../../pictures/request/cause-types.ts';
+import type { Disagreement } from './cause.ts';
 import type { Advised, Clause, Diagnosed, Words } from './diagnosis.ts';
 
 /** These become the `Cause` of the answer. An object that passes on the finding of another one keeps them. */
@@ -29,6 +31,7 @@ export interface Facts {
   readonly container?: string;
   readonly field?: Path;
   readonly mistake?: Mistake | undefined;
+  readonly disagreement?: Disagreement | undefined;
   /** The other fields that the rule has compared. */
   readonly cited?: readonly ManifestPlace[] | undefined;
   /** The failed request in which it showed. */
@@ -118,6 +121,8 @@ export interface WhySource extends Partial<PodHistory> {
   readonly startProblem?: (pod: Pod, container: string) => StartProblem | undefined;
   /** The containers of a pod that its machine still has. */
   containers(pod: Pod): readonly RunningContainer[];
+  /** What the containers that have run didn't really run. */
+  readonly evidence?: (pod: Pod) => readonly ContainerEvidence[];
   /** Undefined if the pod does not run, or if the records no longer tell. */
   listening(pod: Pod): OpenPorts | undefined;
   /** The date of the instant, in ms since 1970. */
@@ -132,6 +137,8 @@ export interface WhySource extends Partial<PodHistory> {
   readonly wasEditedInFirstRun?: (pod: Pod, container: string) => boolean;
   /** Whether the container had a fault when it ended at this time, and that fault is over. */
   readonly hadFault?: (pod: Pod, container: string, finishedAt: string) => boolean;
+  /** Whether the container was ready before a reload, and has not ended since. */
+  readonly continuesRun?: (pod: Pod, status: ContainerStatus) => boolean;
   /** Those whose values its containers may print. */
   readonly secretsAround?: (subject: KubeObject) => readonly KubeObject[];
   /** Whether a process is down, such as `kube-scheduler` or `kubelet/node-1`. */
@@ -218,11 +225,22 @@ export interface RunningContainer {
   readonly name: string;
   /** The runtime does not know its program, and runs one that only succeeds. */
   readonly isPlaceholder: boolean;
+  /** Where that placeholder listens, and why. It is known even while the container waits for a restart. */
+  readonly placeholderPorts?: PlaceholderPorts | undefined;
   /** The limits of the simulation that its programs have met. */
   readonly limits: readonly string[];
   /** What its processes printed in the last minutes. */
   readonly recentLines: readonly string[];
   readonly env: Pick<ReadonlyMap<string, string>, 'get'>;
+}
+
+export interface ContainerEvidence {
+  readonly name: string;
+  /** A command runs in it. Otherwise its program is only described. */
+  readonly isProcess: boolean;
+  readonly gaps: readonly StartGap[];
+  /** It ended before a reload, so what its processes did is no longer known. */
+  readonly isFromBeforeReload: boolean;
 }
 
 export interface OpenPorts {

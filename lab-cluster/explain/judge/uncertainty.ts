@@ -6,7 +6,7 @@ import { baseName, startLineOf } from '../../manifests/application/hazards/readi
 import { imageOf } from '../../manifests/application/hazards/reading/image-facts.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { type PlacedContainer, workloadOf } from '../../manifests/application/workload.ts';
-import { type Cause, chainOf } from './cause.ts';
+import { type Cause, chainOf, disagreementIn } from './cause.ts';
 import { needsSpecialNode } from './kubernetes-messages.ts';
 
 /** These use the internet, or read objects that only the real cluster has. */
@@ -17,6 +17,7 @@ const UNSERVED: ReadonlySet<Cause['name']> = new Set(['access-mode-unsupported',
 const URL_HOST = /(?<=:\/\/)(?:[\w-]+\.)+[a-z][\w-]+/g;
 
 export function isUncertain(object: KubeObject, cause: Cause, hasGap: boolean, live: Application): boolean {
+  if (disagreementIn(cause) !== undefined) return true;
   if (cause.mistake !== undefined) return false;
   // The simulated interpreters lack most libraries, so they can reject a correct file.
   if (chainOf(cause).some(({ name }) => name === 'file-rejected')) return true;

@@ -3,8 +3,10 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { chooseAdvice } from './advice/choose-advice.ts';
 import { findCause } from './causes/find-cause.ts';
 import { gatherFacts } from './facts/gather-facts.ts';
+import { secretsNear } from './hidden-secrets.ts';
 import { Inquiry } from './inquiry.ts';
 import type { WhySource } from './question.ts';
+import { withoutSecrets } from './report-filter.ts';
 import type { Why } from './why-types.ts';
 import { answerAfterBug, wordAnswer } from './wording/answer.ts';
 
@@ -19,7 +21,10 @@ export function whyOf(source: WhySource, object: KubeObject): Why {
     const conclusion = findCause(facts, source, inquiry);
     // The advice can be to undo an edit. To find that edit, it asks the same question about the past.
     const advice = chooseAdvice(conclusion, source, whyOf);
-    return wordAnswer(conclusion, advice, source);
+    const answer = wordAnswer(conclusion, advice, source);
+    // Most objects have no finding, and the answer about such an object quotes nothing.
+    const quotes = answer.isProblem || answer.hasRisk === true || answer.because !== '';
+    return quotes ? withoutSecrets(answer, secretsNear(object, source), () => source.application().around.objects) : answer;
   } catch (error) {
     // Screens and lessons ask in the middle of a run, so a bug in a rule must not end the cluster.
     return answerAfterBug(object, error);

@@ -11,16 +11,7 @@ import { slicesSynced } from '../../components/controllers/endpoints/decisions.t
 
 /** `joined` and `recovered` add addresses. `withheld`: a pod matches, but is not ready yet. `empty`: a new Service has no pods. */
 export type EndpointChange =
-  | 'selector'
-  | 'ports'
-  | 'joined'
-  | 'recovered'
-  | 'deleted'
-  | 'finished'
-  | 'relabelled'
-  | 'unready'
-  | 'withheld'
-  | 'empty';
+  'selector' | 'ports' | 'joined' | 'recovered' | 'deleted' | 'finished' | 'relabelled' | 'unready' | 'withheld' | 'empty';
 
 export function takesTraffic({ conditions }: Endpoint): boolean {
   return conditions?.ready !== false;

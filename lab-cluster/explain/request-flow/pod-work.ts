@@ -110,7 +110,7 @@ export function kubeletSentence({ host }: Pick<SpanRow, 'host'>, did: string | P
 /** What a probe or a hook has printed can hold the value of a Secret. */
 export function shownOutput({ source }: SpanTree, { object, startUs }: SpanRow, output: string): string {
   const secrets = source.listAt('secrets', startUs).filter(({ metadata }) => metadata.namespace === object.split('/')[1]);
-  return withoutValuesOf([...secrets, ...source.listAt('services', startUs)], output);
+  return withoutValuesOf(secrets, output);
 }
 
 export function hadRuntime(activity: string): Phrase {

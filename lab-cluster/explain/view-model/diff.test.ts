@@ -1,5 +1,5 @@
 // Tests the diff of two versions of an object: its format, context lines and completeness.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diffLines, diffObjects } from './diff.ts';
 import { yamlLines } from './yaml-lines.ts';
@@ -78,9 +78,9 @@ test('marks all lines of a new or deleted object, and returns none for an unchan
   expect(diffObjects(web, structuredClone(web))).toEqual([]);
 });
 
-test('contains all lines of both versions in order', () => {
+test('contains all lines of both versions in order', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (old, now) => {
       const all = diffLines(old, now);
       expect(all.filter(({ mark }) => mark !== '+').map((line) => line.text)).toEqual(old);

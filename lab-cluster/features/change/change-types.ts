@@ -8,7 +8,9 @@ import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { ProjectRequest } from '../../manifests/project/project-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Download } from '../../unix/download-types.ts';
-import type { FileLine, TryRequest } from '../try/try-types.ts';
+import type { FileLine } from '../runner/result/ledger.ts';
+import type { Outcome } from '../runner/result/result.ts';
+import type { TryRequest } from '../try/try-types.ts';
 
 export type Side = 'previous' | 'next';
 
@@ -30,13 +32,12 @@ export interface ChangeRequest extends Pick<TryRequest, 'cluster' | 'progress'>,
 }
 
 export type ChangeResult =
-  | { readonly type: 'refused'; readonly errors: readonly string[] }
-  | { readonly type: 'report'; readonly report: ChangeReport };
+  { readonly type: 'refused'; readonly errors: readonly string[] } | { readonly type: 'report'; readonly report: ChangeReport };
 
 /** It has no value of a Secret. Its texts are plain, and may quote the user's names. */
 export interface ChangeReport {
-  /** `failed`: an effect fails. `not-judged`: none does, and a changed part could not be tried. */
-  readonly outcome: 'passed' | 'failed' | 'not-judged';
+  /** `failed`: an effect fails. `not-judged`: none does, but one is an open question, or a changed part could not be tried. */
+  readonly outcome: Outcome;
   /** Empty if the change touches no object. */
   readonly environments: readonly EnvironmentReport[];
   /** Sentences about the files of both versions. */
@@ -47,7 +48,7 @@ export interface ChangeReport {
 
 export interface EnvironmentReport {
   readonly name: string;
-  readonly outcome: ChangeReport['outcome'];
+  readonly outcome: Outcome;
   /** Such as `v1.36.3`. */
   readonly kubernetes: string;
   /** Those that the change touches. `tool` is as the user reads it, such as `Helm 4`. */
@@ -57,6 +58,10 @@ export interface EnvironmentReport {
   readonly notJudged: readonly NotJudged[];
   /** A clause for each mistake that both versions have: `kubelab try` fails for it, and the change does not. */
   readonly shared: readonly string[];
+  /** How many open questions both versions have. They don't stop the change either. */
+  readonly sharedQuestions: number;
+  /** The workloads of the new version whose own code didn't run, mostly because a placeholder ran instead. */
+  readonly codeNotRun: readonly ObjectName[];
   /** The workloads that came up in neither version, so that no harm could show there. */
   readonly notRun: readonly ObjectName[];
   /** The Ingresses and routes of the new version with a rule that no request got through, and the entrances with a workload that got none. */
@@ -107,6 +112,9 @@ export type EffectKind = keyof typeof effectTitles;
 
 export type Reason = NameIn<'change' | 'effect' | 'check' | 'test' | 'remark'>;
 
+/** These fail a change, but users often mean them. So the report prints the flag that accepts one. */
+export const OFTEN_INTENDED: readonly Reason[] = ['route-removed', 'page-changed'];
+
 export interface ChangeEffect {
   readonly kind: EffectKind;
   /** The case within the kind, such as `immutable-field`, or the name of a mistake. */
@@ -127,11 +135,15 @@ export interface ChangeEffect {
   readonly answers?: readonly string[];
   readonly advice: Advice;
   readonly place?: SideLine | undefined;
+  /** If two lines of the new version disagree, this is the one that `place` doesn't name. */
+  readonly otherPlace?: SideLine | undefined;
   /** False once it is accepted. */
   readonly fails: boolean;
-  /** It would fail, and the user has accepted it. */
+  /** The change doesn't pass until the user has answered or accepted this. */
+  readonly isQuestion: boolean;
+  /** It would stop the change, but the user has accepted it. */
   readonly isAccepted: boolean;
-  /** If it fails: the entry of `accepted` for exactly this effect. */
+  /** If it stops the change: the entry of `accepted` for exactly this effect. */
   readonly acceptWith?: string | undefined;
   readonly moment?: Moment | undefined;
 }

@@ -1,4 +1,5 @@
 // The entry of this folder's bundle, which loads for `kubelab try --from`.
+import { resultOfChange } from './change-result.ts';
 import { changeFindings } from './report/findings.ts';
 import { changeJson } from './report/json.ts';
 import { changeMarkdown, errorMarkdown } from './report/markdown.ts';
@@ -13,6 +14,7 @@ export const change = {
   worstFirst,
   sideWithDependencies,
   tryChange,
+  resultOfChange,
   changeScreen,
   changeMarkdown,
   errorMarkdown,

@@ -352,10 +352,23 @@ const CASES: readonly (readonly [string, Files, Files, readonly string[]])[] = [
   ],
 ];
 
-test.each(CASES)('%s', async (_, old, edits, expected) => {
+/** These cases raise an open question. */
+const QUESTIONS = [
+  'a called Service is deleted',
+  'a Service loses its load balancer',
+  'a Secret is pruned that a custom resource names',
+  'a pod needs a Secret from elsewhere',
+];
+
+function outcomeOf(name: string, effects: readonly string[]): string {
+  if (effects.some((line) => line.startsWith('!'))) return 'failed';
+  return QUESTIONS.includes(name) ? 'not-judged' : 'passed';
+}
+
+test.each(CASES)('%s', async (name, old, edits, expected) => {
   const { lines, outcome, effects } = await triedChange(old, edits);
   expect(lines).toEqual(expected);
-  expect(outcome).toBe(expected.some((line) => line.startsWith('!')) ? 'failed' : 'passed');
+  expect(outcome).toBe(outcomeOf(name, expected));
   expect(effects.filter(({ place, text }) => place === undefined || text.length > 500)).toEqual([]);
 });
 

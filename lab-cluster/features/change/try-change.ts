@@ -1,34 +1,48 @@
 // Says what a change does to the running application, in each environment that it touches.
+import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import { deepEqual } from '../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
+import { withoutUnreadValues } from '../../base/text/quoted-input.ts';
 import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { deliveryOf, TOOL_NAMES } from '../../manifests/project/delivery/detect.ts';
-import { cached } from '../../manifests/project/files/listing.ts';
 import { namespaceNote } from '../../manifests/project/project-notes.ts';
 import type { Project, ProjectApplication } from '../../manifests/project/project-types.ts';
 import { isNamed, type Release, releaseOf } from '../../manifests/project/release.ts';
 import type { Written } from '../try/trial.ts';
 import { needsToTry } from '../try/try-project.ts';
-import type { ChangeReport, ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
+import { resultOfChange } from './change-result.ts';
+import type { ChangeRequest, ChangeResult, EnvironmentReport, NotJudged, Side } from './change-types.ts';
 import { withChartNotes } from './charts/chart-effects.ts';
 import { withRemoteCharts } from './remote/downloads.ts';
 import { fileEffects, isReadable, skipsOtherTemplates } from './run/file-effects.ts';
 import { withArgoForHooks, withHelm3, withHelm4Rejection } from './run/guessed-tool.ts';
-import { withoutMadeUpEffects } from './run/made-up-effects.ts';
-import { newNeeds, type Sides } from './run/needs.ts';
+import { oncePerValue, withoutMadeUpEffects } from './run/made-up-effects.ts';
+import type { Sides } from './run/needs.ts';
+import { newNeeds } from './run/new-needs.ts';
 import { OldVersions } from './run/old-versions.ts';
 import { withOwnerEffects } from './run/owner-effects.ts';
 import { type Plan, runChange } from './run/run-change.ts';
 import { Setting } from './touched/owners/setting.ts';
 import type { ApplicationPair, TouchedEnvironment } from './touched/touched-types.ts';
 import { touchedBy } from './touched/touched.ts';
+import { secretsIn } from './touched/written-secrets.ts';
 import { withVerdicts } from './verdicts.ts';
 import { worstFirst } from './watch/reported.ts';
 import type { Watched } from './watcher.ts';
 
-const NOTHING: Watched = { effects: [], notJudged: [], shared: [], notRun: [], untriedRoutes: [], workloads: [], assumptions: [] };
+const NOTHING: Watched = {
+  effects: [],
+  notJudged: [],
+  questions: [],
+  shared: [],
+  sharedQuestions: 0,
+  codeNotRun: [],
+  notRun: [],
+  untriedRoutes: [],
+  workloads: [],
+  assumptions: [],
+};
 const PARTIAL =
   'What the previous version fails to render counts as new, and the rest as running. Your cluster may have all of it, or none.';
 
@@ -43,30 +57,20 @@ export async function tryChange(request: ChangeRequest): Promise<ChangeResult> {
     const whole = withOwnerEffects(tried, environment, request);
     const noted = withChartNotes(whole, environment.pairs, request);
     const decided = withVerdicts(amended(noted));
-    const report = { ...decided, effects: worstFirst(decided.effects), outcome: outcomeOf([decided]) };
+    const objects = [environment.before, environment.after].flatMap((project) => releaseOf(project).objects);
+    const { outcome } = resultOfChange({ environments: [decided], notJudged: [] });
+    const report = withoutSecrets({ ...decided, effects: worstFirst(decided.effects), outcome }, objects);
     request.onReport?.(report);
     environments.push(report);
   }
-  const hide = cached(() => hidingValuesOf([old, new Setting(touched.versions.after)].flatMap(secretsIn)));
   const notJudged = touched.unjudged.map(({ text, place }): NotJudged => {
     const side = place?.side === 'before' ? 'previous' : 'next';
-    return { text: hide()(text), objects: [], place: place && { file: request.showPath(place.path, side), line: place.line, side } };
+    const shown = withoutSecrets(withoutUnreadValues(text), secretsIn(touched.versions));
+    return { text: shown, objects: [], place: place && { file: request.showPath(place.path, side), line: place.line, side } };
   });
-  const outcome = outcomeOf([...environments, { effects: [], notJudged }]);
+  const { outcome } = resultOfChange({ environments, notJudged });
   const notes = [...namespaceNote(touched.versions.before.project), ...touched.versions.after.project.searchNotes];
   return { type: 'report', report: { outcome, environments, notJudged, notes } };
-}
-
-function secretsIn(setting: Setting): readonly KubeObject[] {
-  return setting
-    .mentions('kind: Secret')
-    .map(({ text }) => setting.parsed(text))
-    .filter(isNamed);
-}
-
-function outcomeOf(parts: readonly Pick<EnvironmentReport, 'effects' | 'notJudged'>[]): ChangeReport['outcome'] {
-  if (parts.some(({ effects }) => effects.some(({ fails }) => fails))) return 'failed';
-  return parts.some(({ notJudged }) => notJudged.length > 0) ? 'not-judged' : 'passed';
 }
 
 async function tryEnvironment(
@@ -108,11 +112,10 @@ async function tryEnvironment(
   const sure = real.effects.filter((effect) => !(isPartial && effect.kind === 'repaired' && effect.fields.length === 0));
   const ofFiles = fileEffects(sides, watched.effects, pairs);
   const inFiles = ofFiles.effects.filter((effect) => !(isPartial && oldVersions.excuses(effect, newRelease.objects, sides.next)));
-  const effects = [...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched.effects, whole)];
+  const effects = [...sure, ...inFiles, ...ofVersions.effects, ...newNeeds(plan, watched, whole)];
   const isExplained = ofFiles.effects.some(({ fails }) => fails);
   const notJudged = [
-    ...watched.notJudged,
-    ...real.notJudged,
+    ...oncePerValue([...watched.notJudged, ...real.notJudged]),
     ...(isExplained ? [] : unread).map((pair) => ({
       text: `${pair.after?.name} was not tried, because a part of it cannot be read or rendered. kubelab check says why.`,
       objects: [],
@@ -120,12 +123,15 @@ async function tryEnvironment(
   ];
   return {
     name,
-    outcome: outcomeOf([{ effects, notJudged }]),
+    // The caller decides the outcome once it has added all effects.
+    outcome: 'passed',
     kubernetes: after.definitions.release.version,
     applications: pairs.flatMap((pair) => (pair.isChanged ? (pair.after ?? pair.before ?? []) : [])).map(withTool),
     effects,
     notJudged,
     shared: [...new Set([...watched.shared, ...ofFiles.shared, ...ofVersions.shared])],
+    sharedQuestions: watched.sharedQuestions,
+    codeNotRun: watched.codeNotRun,
     notRun: watched.notRun,
     untriedRoutes: watched.untriedRoutes,
     workloads: watched.workloads,

@@ -1,12 +1,12 @@
 // Tests that each workload has one verdict, and that a pass says what it has not shown.
 import { expect, test } from 'vitest';
-import { changeMarkdown } from './report/markdown.ts';
 import { changeScreen } from './report/screen.ts';
 import { claim, type Files, manifest, triedChange, web } from './testing.ts';
 
 const plain = (text: string): Files => ({ 'app/all.yaml': text });
-const postgres = (version: number, folder: string): string =>
-  claim('data') +
+/** A local folder has no lost+found, so PostgreSQL starts on its root. */
+const postgres = (version: number, folder: string, storage = 'storageClassName: local-path'): string =>
+  claim('data', storage) +
   manifest(
     'apps/v1 Deployment',
     'db',
@@ -35,6 +35,14 @@ test('an accepted failure does not hide a loss of data', async () => {
 });
 
 test.each([
+  ['a new major version', postgres(17, '/var/lib/postgresql/data', '')],
+  ['another data folder', postgres(18, '/var/lib/postgresql', '')],
+])('%s fails on the old data, even if the old database starts only in a plain folder', async (_, next) => {
+  const { lines } = await triedChange(plain(postgres(16, '/var/lib/postgresql/data', '')), plain(next));
+  expect(lines).toContain('!fails-now broken db');
+});
+
+test.each([
   ['works', web(), web({ image: 'nginx:1.28' })],
   ['assumed', web({ image: 'example.com/shop:1' }), web({ image: 'example.com/shop:2' })],
   ['rejected', web(), web().replaceAll('app: web', 'app: shop')],
@@ -53,36 +61,29 @@ const settings = (mode: string): string => manifest('v1 ConfigMap', 'settings', 
 const unknown = web({ image: 'example.com/shop:1' });
 const rejected = web({ container: 'ports: [{containerPort: 99999}]' }) + ROUTE;
 
-/** The line with the verdict on the screen, and the heading of the comment. */
-async function headlinesOf(old: string, next: string): Promise<readonly string[]> {
+async function screenOf(old: string, next: string): Promise<string> {
   const report = { ...(await triedChange(plain(old), plain(next))), from: { type: 'folder', name: 'old' } } as const;
-  const { lead = [], body = [] } = changeScreen(report, { columns: 300, showsAll: true }).at(-2) ?? {};
-  expect(report.outcome).toBe('passed');
-  return [[...lead, ...body].map(({ text }) => text).join(''), changeMarkdown(report).split('\n')[1] ?? ''];
+  const lines = changeScreen(report, { columns: 300, showsAll: true });
+  return lines.map(({ lead, body }) => [...lead, ...body].map(({ text }) => text).join('')).join('\n');
 }
 
 test.each([
-  ['a Service needs IPv6', web(), web().replace('ports: [', 'ipFamilyPolicy: RequireDualStack, $&'), 'rests on 1 assumption'],
-  ['an unknown image changes', unknown, unknown.replace('shop:1', 'shop:2'), 'rests on 1 assumption'],
-  ['both versions of a workload are rejected', rejected + settings('a'), rejected + settings('b'), 'Deployment web did not run here'],
-  [
-    'a route leads nowhere in both versions',
-    rejected + settings('a'),
-    rejected + settings('b'),
-    'could not try all routes of Ingress shop',
-  ],
-])('the headline has no tick if %s', async (_, old, next, gap) => {
-  const [screen, comment] = await headlinesOf(old, next);
-  expect(screen).toMatch(new RegExp(`^≈ Passed, but not proven .*${gap}`));
-  expect(comment).toMatch(new RegExp(`^### ❕ kubelab: Passed, but not proven .*${gap}`));
+  ['a Service needs IPv6', web(), web().replace('ports: [', 'ipFamilyPolicy: RequireDualStack, $&'), '≈ Service web: '],
+  ['an unknown image changes', unknown, unknown.replace('shop:1', 'shop:2'), "didn't run the code of Deployment web"],
+  ['the change does not reach an unknown image', unknown + settings('a'), unknown + settings('b'), "didn't run the code of Deployment web"],
+  ['both versions of a workload are rejected', rejected + settings('a'), rejected + settings('b'), 'Deployment web did not start'],
+  ['a route leads nowhere in both versions', rejected + settings('a'), rejected + settings('b'), 'not try all routes of Ingress shop'],
+])('a pass has no tick, and says why, if %s', async (_, old, next, gap) => {
+  const screen = await screenOf(old, next);
+  expect(screen).toMatch(/^≈ The wiring holds/m);
+  expect(screen).toContain(gap);
 });
 
 test.each([
   ['a known image behind a route changes', web() + ROUTE, web({ image: 'nginx:1.28' }) + ROUTE],
   ['a new route answers', web() + ROUTE, web() + ROUTE + ROUTE.replaceAll('shop', 'store')],
-  ['the change does not reach an unknown image', unknown + settings('a'), unknown + settings('b')],
-])('the headline has a tick if %s', async (_, old, next) => {
-  expect(await headlinesOf(old, next)).toEqual([expect.stringMatching(/^✓ No harm found: /), '### ✅ kubelab: No harm found']);
+])('a pass has a tick if %s', async (_, old, next) => {
+  expect(await screenOf(old, next)).toMatch(/^✓ It runs: /m);
 });
 
 test('a repair that can destroy data gives way to the previous value of the field', async () => {

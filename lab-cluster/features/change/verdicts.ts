@@ -59,7 +59,8 @@ function verdictsBy(claims: readonly Claim[]): (object: ObjectName) => Verdict {
 
 function claimOf({ kind, reason, object, subjects = [object ?? []].flat(), fails, isAccepted }: ChangeEffect): Claim {
   const verdict = verdicts.find((each) => each === kind) ?? 'works';
-  const isUnproven = verdicts.indexOf(verdict) < verdicts.indexOf('not-judged') && !fails && !isAccepted;
+  const isHarm = verdicts.indexOf(verdict) < verdicts.indexOf('not-judged') || reason === 'immutable-field';
+  const isUnproven = isHarm && !fails && !isAccepted;
   return { verdict: isUnproven ? 'not-judged' : verdict, subjects, isWeak: isAccepted || reason === 'worse-answer' };
 }
 

@@ -2,28 +2,30 @@
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
-import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
 import { workloadSuccessors } from '../../manifests/application/successors.ts';
 import { type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
-import type { Release } from '../../manifests/project/release.ts';
 import { changedFields } from '../forecast/changed-fields.ts';
 import { gradeOf } from '../runner/answers.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { TrialRun } from '../runner/trial-run.ts';
+import { isQuestion, type Question } from '../runner/result/ledger.ts';
+import type { TrialFindings } from '../try/findings.ts';
+import type { Written } from '../try/trial.ts';
 import type { ChangeRequest, EnvironmentReport, Side } from './change-types.ts';
 import { deletedData } from './effects/data/data-deleted.ts';
 import { unmountedData } from './effects/data/data-unmounted.ts';
 import { keptFromFirstStart } from './effects/data/first-start.ts';
 import { unusableData } from './effects/data/old-data.ts';
 import { uninstalledReleases } from './effects/data/uninstalled.ts';
-import { failedRuns } from './effects/failed-runs.ts';
-import { newFailures } from './effects/failures.ts';
+import { lostDependencies, lostObjects, oldRisks, stoppedUnits } from './effects/failures.ts';
 import { lostReferences } from './effects/lost-references.ts';
-import { newWarnings } from './effects/may-fail.ts';
+import { changedPages } from './effects/network/changed-pages.ts';
 import { lostNetwork } from './effects/network/lost-network.ts';
 import { downtime } from './effects/network/unavailable.ts';
 import { updatedServices } from './effects/network/updated-services.ts';
-import { sharedFailures, withWorseAnswers } from './effects/network/worse-answers.ts';
+import { withWorseAnswers } from './effects/network/worse-answers.ts';
+import { newTroubles } from './effects/new-findings.ts';
+import { newWarnings } from './effects/new-warnings.ts';
 import { unjudgedChanges } from './effects/not-judged.ts';
 import { blockedRollouts } from './effects/pods/blocked-rollout.ts';
 import { brokenFiles } from './effects/pods/broken-files.ts';
@@ -37,29 +39,28 @@ import { lostInMerge } from './effects/writes/lost-in-merge.ts';
 import { possibleRejections } from './effects/writes/may-be-rejected.ts';
 import { rejections } from './effects/writes/rejected.ts';
 import { removedObjects } from './effects/writes/removed.ts';
-import { hadTrouble, sharedMistakesIn } from './watch/comparison.ts';
+import { hadTrouble, sharedTroubles } from './watch/comparison.ts';
 import { evidenceOf } from './watch/evidence.ts';
 import { manifestOf, objectChanges } from './watch/object-changes.ts';
 import type { Finding, Observed } from './watch/observed.ts';
-import { doubtsAbout, effectOf, notJudgedOf } from './watch/reported.ts';
-import { type Answers, askAdditions, askAgain, askPrevious } from './watch/requests.ts';
+import { effectOf, notJudgedOf } from './watch/reported.ts';
+import { type Answers, askAgain, askPrevious } from './watch/requests.ts';
 import { withoutRepeats } from './watch/repeats.ts';
 import { type Restarted, restartPods } from './watch/restart.ts';
-import { idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
+import { findingsIn, idOf, judged, namesakeIn, type Snapshot, snapshotOf, Version } from './watch/snapshot.ts';
 import { untriedRoutesOf } from './watch/untried-routes.ts';
 
-interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath'>, Readonly<Record<Side, Release>> {
+interface WatchRequest extends Pick<ChangeRequest, 'accepted' | 'showPath'>, Readonly<Record<Side, Written>> {
   readonly cluster: Cluster;
-  readonly runner: Runner;
-  readonly projects: Observed['projects'];
+  readonly runner: TrialRun;
   /** What a second apply of the previous version has written. */
   readonly control: readonly Step[];
 }
 
-export type Watched = Pick<
-  EnvironmentReport,
-  'effects' | 'notJudged' | 'shared' | 'notRun' | 'untriedRoutes' | 'workloads' | 'assumptions'
->;
+export interface Watched extends Omit<EnvironmentReport, 'name' | 'outcome' | 'kubernetes' | 'applications'> {
+  /** All that the new version leaves open, also those that the previous one did. */
+  readonly questions: readonly Question[];
+}
 
 const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Finding[])[] = [
   deletedData,
@@ -76,8 +77,11 @@ const RULES: readonly ((observed: Observed, restarted: Restarted) => readonly Fi
   revokedTokens,
   lostRights,
   repairs,
-  newFailures,
-  failedRuns,
+  lostObjects,
+  stoppedUnits,
+  newTroubles,
+  lostDependencies,
+  oldRisks,
   newWarnings,
   blockedRollouts,
   unusableData,
@@ -94,6 +98,8 @@ export class ChangeWatcher {
   readonly #request: WatchRequest;
   readonly #start: Pick<Observed, 'cluster' | 'previous' | 'next' | 'before' | 'asked'>;
   readonly #answers: Answers;
+  readonly #previousRun: TrialFindings;
+  #rebuilt: Observed['rebuilt'] = new Set();
 
   constructor(request: WatchRequest) {
     const { cluster } = request;
@@ -101,6 +107,7 @@ export class ChangeWatcher {
     this.#request = request;
     const objects = previous.objectsIn(cluster.parts.application.at());
     const before = snapshotOf(cluster, previous, objects);
+    this.#previousRun = findingsIn(request.runner, previous, before);
     this.#answers = askPrevious(before, cluster);
     const hasFailed = [...this.#answers.values()].some((answer) => gradeOf(answer) !== 'good');
     this.#start = { cluster, previous, next, before, asked: hasFailed ? snapshotOf(cluster, previous, objects) : before };
@@ -117,6 +124,7 @@ export class ChangeWatcher {
     const { cluster, previous, before } = this.#start;
     for (const { model } of [previous, before]) for (const object of model.around.objects) model.mistakesOf(object);
     cluster.apply({ type: 'registry', change: 'project', images });
+    this.#rebuilt = new Set(images.map(({ project }) => project?.name));
   }
 
   /** Lets the cluster settle, and then restarts pods. So call it last. */
@@ -124,22 +132,16 @@ export class ChangeWatcher {
     const observed = await this.#observe(steps);
     const ask = (): Answers => askAgain(this.#answers, observed);
     const after = ask();
-    const added = askAdditions(after, observed);
-    const untriedRoutes = untriedRoutesOf(observed, [...after.values(), ...added]);
     const restarted = await restartPods(observed, this.#request.runner);
-    const answers = { before: this.#answers, after, added, restarted: restarted.rulings.size === 0 ? after : ask() };
-    const findings = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...randomValues(observed)]);
-    const told = withWorseAnswers(observed, answers, findings).flatMap((each) =>
-      each.kind === 'not-judged' ? [] : { finding: each, effect: effectOf(each, each.kind, observed, this.#request) },
-    );
+    const rounds = { before: this.#answers, after, restarted: restarted.rulings.size === 0 ? after : ask() };
+    const ofRules = withoutRepeats([...RULES.flatMap((rule) => rule(observed, restarted)), ...randomValues(observed)]);
+    const findings = [...withWorseAnswers(observed, rounds, ofRules), ...changedPages(observed, rounds)];
     return {
-      effects: told.map(({ effect }) => effect),
-      notJudged: [
-        ...findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
-        ...doubtsAbout(told.flatMap(({ finding, effect }) => (finding.isUndecided ? effect : []))),
-      ],
-      shared: [...sharedMistakesIn(observed), ...sharedFailures(observed, this.#answers, after)],
-      untriedRoutes,
+      effects: findings.flatMap((each) => (each.kind === 'not-judged' ? [] : effectOf(each, each.kind, observed, this.#request))),
+      notJudged: findings.flatMap((each) => (each.kind === 'not-judged' ? notJudgedOf(each, observed, this.#request) : [])),
+      questions: observed.runs.next.ledger.filter(isQuestion),
+      untriedRoutes: untriedRoutesOf(observed, [...after.values()]),
+      ...sharedTroubles(observed),
       ...evidenceOf(observed),
     };
   }
@@ -160,8 +162,10 @@ export class ChangeWatcher {
       ...known,
       changes: objectChanges({ ...known, control: this.#request.control }),
       successors,
-      hide: hidingValuesOf(withValues),
-      projects: this.#request.projects,
+      rebuilt: this.#rebuilt,
+      secrets: withValues.filter(({ kind }) => kind === 'Secret'),
+      projects: { previous: previous.written.request.project, next: next.written.request.project },
+      runs: { previous: this.#previousRun, next: findingsIn(this.#request.runner, next, known.after) },
     };
   }
 }

@@ -44,9 +44,7 @@ ${TOOL_USAGE}
 ${releaseUsage(20, AS_IN_CONFIG)}
 
 The result of each scenario goes to standard error as soon as it ends.
-Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if it could not be judged.`;
-
-export const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 } as const;
+Exits with 0 if the application has passed, with 1 after a finding or an error, and with 2 if questions are open.`;
 
 export const REHEARSAL_FLAGS = new Set([
   '--only',

@@ -1,15 +1,14 @@
 // The flags --kubernetes and --feature-gates, for every command that has a cluster or checks for one.
 import { manualReference } from '../../base/text/manual-reference.ts';
-import { COMPARISON_NOTE, choiceIn, type ReleaseChoice, VERSION_WORDS, versionIn } from '../../api/shared/releases/choice.ts';
-import { BASE_RELEASE } from '../../api/shared/releases/release.ts';
+import { COMPARISON_NOTE, choiceIn, type ReleaseChoice, USUAL_CHOICE, VERSION_WORDS, versionIn } from '../../api/shared/releases/choice.ts';
 import type { CommandLine } from './command-line.ts';
 
 export const RELEASE_FLAGS = ['--kubernetes', '--feature-gates'];
 export const RELEASE_SYNOPSIS = '[--kubernetes VERSION] [--feature-gates GATES]';
-export const AS_IN_CONFIG = `as in .kubelab/config.yaml, or ${BASE_RELEASE.minor}`;
+export const AS_IN_CONFIG = `as in .kubelab/config.yaml, or ${USUAL_CHOICE.kubernetes}`;
 
 /** `column`: where the descriptions of the command's other flags begin. */
-export function releaseUsage(column: number, usual = BASE_RELEASE.minor): string {
+export function releaseUsage(column: number, usual = USUAL_CHOICE.kubernetes): string {
   const entry = (flag: string, ...lines: readonly string[]): string => [`  ${flag}`, ...lines].join(`\n${' '.repeat(column)}`);
   return [
     entry(

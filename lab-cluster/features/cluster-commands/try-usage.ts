@@ -7,7 +7,7 @@ export const TRY_USAGE = `kubelab try [FOLDER…] [--all] [--format FORMAT] [--i
 
 Finds the manifests, Helm charts, overlays and Dockerfiles in a folder, checks them, and runs them in a new simulated cluster.
 Stand-ins take the place of what your cluster must already have, such as Secrets and classes. Then it sends a request to each
-entry, and prints one screen: what runs, what is wrong, what is assumed, and what your cluster needs.
+entry, and prints one screen: what runs, what is wrong, which questions are open, and what your cluster needs.
 
   FOLDER            a folder, a file, a chart or an overlay (default: the working folder)
   --all             print everything, not only what fits on one screen
@@ -21,4 +21,4 @@ entry, and prints one screen: what runs, what is wrong, what is assumed, and wha
   --release NAME    the name of the release (default: that of the chart's folder)
 ${releaseUsage(20, AS_IN_CONFIG)}
 
-Exits with 0 if the application runs, with 1 after a mistake or an error, and with 2 if a part could not be judged.`;
+Exits with 0 if the wiring holds, with 1 if something is broken or after an error, and with 2 if questions are open.`;

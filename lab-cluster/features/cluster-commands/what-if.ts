@@ -4,7 +4,7 @@ import type { EditedField, RunComparison, WhatIfState } from '../../pictures/ins
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { readCommandLine } from './command-line.ts';
 import { jsonLines } from './questions.ts';
-import { EXIT_CODES } from './rehearsal-arguments.ts';
+import { EXIT_CODES } from '../runner/result/result.ts';
 import { keyOf, targetOf } from './targets.ts';
 
 export interface WhatIfArguments {
@@ -98,13 +98,13 @@ export function whatIfReport(state: WhatIfState, format: WhatIfArguments['format
 }
 
 function jsonOf(comparison: RunComparison): object {
-  const { result, ending, testedSeconds, fields, better, worse, problems, table, notes } = comparison;
+  const { result, ending, testedSeconds, fields, better, worse, problems, questions, table, notes } = comparison;
   const words = { headline: headlineOf(comparison), sentence: sentenceText(comparison.sentence) };
-  return { result, ending, testedSeconds, ...words, fields, better, worse, problems, figures: table, notes };
+  return { result, ending, testedSeconds, ...words, fields, better, worse, problems, questions, figures: table, notes };
 }
 
 function textOf(comparison: RunComparison): readonly string[] {
-  const { fields, caption, sentence, price, better, worse, problems, notes, ending } = comparison;
+  const { fields, caption, sentence, price, better, worse, problems, questions, notes, ending } = comparison;
   const section = (title: string, items: readonly string[]): readonly string[] =>
     items.length === 0 ? [] : ['', title, ...items.map((item) => `  ${item}`)];
   const more = fields.length > MAX_FIELDS ? [`and ${fields.length - MAX_FIELDS} more`] : [];
@@ -118,6 +118,10 @@ function textOf(comparison: RunComparison): readonly string[] {
     ...section(
       ending === 'failing' ? 'Fails with the edit' : 'Not judged',
       problems.flatMap(({ text, advice }) => [text, ...(advice === '' ? [] : [`  ${advice}`])]),
+    ),
+    ...section(
+      'Open questions',
+      questions.filter((text) => !price.includes(text)),
     ),
     ...section('Added and assumed', notes),
   ];

@@ -1,5 +1,4 @@
 // How the user's computer reaches a cluster: its API server, its Services, its nodes, and the switches of its machines.
-import { type CORRECTIONS, isCorrected } from '../../api/shared/releases/generations.ts';
 import { NEWEST_RELEASE, type Release } from '../../api/shared/releases/release.ts';
 import { presentRelease } from '../../cluster/observe/versions.ts';
 import type { ClusterLink, SessionLink, SessionReceiver } from '../../clients/kubectl/cluster-link.ts';
@@ -62,15 +61,6 @@ export function releaseOfComputer(link: Pick<ComputerLink, 'cluster'>): Release 
     return presentRelease(link.cluster.parts);
   } catch {
     return NEWEST_RELEASE;
-  }
-}
-
-/** Whether the generation of the running cluster has a correction. While no cluster runs, the newest one counts. */
-export function isClusterCorrected(link: Pick<ComputerLink, 'cluster'>, name: keyof typeof CORRECTIONS): boolean {
-  try {
-    return isCorrected(link.cluster.parts.kernel, name);
-  } catch {
-    return true;
   }
 }
 

@@ -21,7 +21,7 @@ import { startInit } from '../../unix/system/init.ts';
 import { defineTool, programsOf, type Tool } from '../../unix/tool.ts';
 import { reportingAnswers, reportingConnections } from './answers.ts';
 import { computerGapNotes } from './computer-gaps.ts';
-import { type ComputerLink, isClusterCorrected } from './computer-link.ts';
+import { type ComputerLink } from './computer-link.ts';
 import { ComputerNetwork } from './computer-network.ts';
 import { withNodeNotes } from './node-notes.ts';
 import { notingOtherLabs } from './other-labs.ts';
@@ -142,8 +142,6 @@ export class Computer {
       ),
       background: false,
       gapNotes: computerGapNotes(link),
-      // Its programs have always had every correction. But a lesson's start must apply the manifest that its generation had.
-      isCorrected: (name) => name !== 'MetalLbWebhook' || isClusterCorrected(link, name),
       ...(cpuClock && { cpuClock }),
     });
     this.files = new ProcessFiles(this.system, { pid: 0, uid: 0, gid: 0, groups: [], folder: '/', umask: 0o022, descriptors: new Map() });

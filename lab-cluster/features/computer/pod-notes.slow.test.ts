@@ -7,7 +7,6 @@ import { ScriptRunner } from './script-runner.ts';
 
 const cluster = bootedCluster({ preset: 'kubeadm', workers: 1, addons: true });
 const own = new ScriptRunner(cluster, { clusterOptions: {} });
-const earlier = new ScriptRunner(bootedCluster({ workers: 1, generation: 2 }));
 const NON_ROOT = 'securityContext: {runAsNonRoot: true}';
 const notes = (): string => own.run('kubectl get pods').stderr;
 
@@ -56,7 +55,7 @@ test.each([
     title: 'an unknown image with runAsNonRoot does not run as root',
     manifests: [`Pod shop image: acme/shop:1, ${NON_ROOT}`],
     script: 'kubectl exec shop -- id',
-    shown: ['uid=65532', 'uid=0'],
+    shown: 'uid=65532',
   },
   {
     title: 'a placeholder reports a refused port only if it has no unknown sibling',
@@ -65,13 +64,13 @@ test.each([
       'Pod lone image: acme/app:1, ports: [{containerPort: 80}], env: {URL: "http://localhost:7311"}, second: {image: redis}',
     ],
     script: 'for pod in lone pair; do kubectl exec $pod -c main -- wget -qO- localhost | grep 7311; done',
-    shown: ['refused\nlocalhost:7311 not known', 'refused\nlocalhost:7311 connection refused'],
+    shown: 'refused\nlocalhost:7311 not known',
   },
   {
     title: 'the image zookeeper has java',
     manifests: ['Pod keeper image: zookeeper:3.9, sh: exec java org.apache.zookeeper.server.ZooKeeperServerMain 2181 /data'],
     script: 'kubectl get pod keeper; kubectl logs keeper',
-    shown: ['1/1', 'java: not found'],
+    shown: '1/1',
   },
   {
     title: 'a template of nginx gets the local resolvers',
@@ -80,14 +79,11 @@ test.each([
       'Pod proxy env: {NGINX_ENTRYPOINT_LOCAL_RESOLVERS: 1}, mount: /etc/nginx/templates, volume: {configMap: {name: t}}',
     ],
     script: 'kubectl exec proxy -- curl -s localhost || kubectl logs proxy',
-    shown: ['at 10.96.0.10', 'unknown "nginx_local_resolvers" variable'],
+    shown: 'at 10.96.0.10',
   },
-])('$title, except in generation 2', ({ manifests, script, shown }) => {
-  const outputs = [own, earlier].map((runner) => {
-    start(runner, ...manifests);
-    return runner.run(script).stdout;
-  });
-  expect(outputs).toEqual(shown.map((text) => expect.stringContaining(text)));
+])('$title', ({ manifests, script, shown }) => {
+  start(own, ...manifests);
+  expect(own.run(script).stdout).toContain(shown);
 });
 
 test('a try does not blame a workload for what only the assumed user may not write', async () => {

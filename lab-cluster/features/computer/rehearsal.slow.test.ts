@@ -62,3 +62,9 @@ test('kubelab try runs the working folder, and leaves the cluster alone', async 
   cluster.faults.hidesCauses = true;
   expect((await runner.runWaiting('kubelab try')).stderr).toContain('would show the causes');
 });
+
+test('kubelab confirm writes the answer into the config of the working folder', async () => {
+  const runner = new ScriptRunner(bootedCluster(), { files, canWait: true });
+  const { stdout } = await runner.runWaiting('kubelab confirm Secret/shop/db && cat .kubelab/config.yaml');
+  expect(stdout).toBe('.kubelab/config.yaml now says that your cluster has Secret/shop/db.\nneeds:\n  Secret/shop/db: true\n');
+});

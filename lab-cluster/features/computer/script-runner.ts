@@ -1,5 +1,4 @@
 // Runs shell scripts of the user's computer against a cluster, as fast as both can run.
-import { isCorrected } from '../../api/shared/releases/generations.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import type { Kernel } from '../../base/sim/kernel.ts';
@@ -98,7 +97,7 @@ export class ScriptRunner {
     const waitFor: ComputerLink['waitFor'] = (work, done) => void this.#awaited.push(async () => done(await work()));
     const passTime: ComputerLink['passTime'] = (us, done) => void this.#computer.system.after(us / 1000, done);
     if (isOfCourse) link.endAction = () => {};
-    if (hasStartTime && isCorrected(cluster.parts.kernel, 'KubectlStartTimeInScripts')) Object.assign(link, { passTime });
+    if (hasStartTime) Object.assign(link, { passTime });
     this.#computer = new (loadComputer().Computer)(canWait ? Object.assign(link, { waitFor }) : link, {
       download: awaitedDownload ? waitingFor(awaitedDownload, waitFor) : download,
     });

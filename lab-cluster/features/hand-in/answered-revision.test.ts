@@ -26,17 +26,6 @@ test.each([
   expect(answeredLesson(folder, { release, revision })).toMatchObject({ found, copy: { tasks: [{ goals: [{ points }] }] } });
 });
 
-test('a file cannot choose a revision that is older than its cluster', () => {
-  const foundIn = (generation: number, revision?: string) =>
-    answeredLesson(folder, { release: '0.7.0', revision, runs: [{ options: { generation } }] }).found;
-  expect([foundIn(1, revisionOf(2)), foundIn(2, revisionOf(2)), foundIn(2), foundIn(2, revisionOf(4))]).toEqual([
-    'earlier',
-    'missing',
-    'present',
-    'earlier',
-  ]);
-});
-
 test('with the same goals, the release chooses the start', () => {
   const changed = { 'lesson.yaml': `${worth(1)}start: new\nearlier: { 0.9.0: { start: old } }` };
   expect(['0.9.0', '0.10.0'].map((release) => answeredLesson(changed, { release, revision: revisionOf(1) }).copy.start)).toEqual([

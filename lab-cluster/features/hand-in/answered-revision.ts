@@ -6,7 +6,7 @@ import { earlierEditions, readLesson } from '../course/read-lesson.ts';
 import { earlierTexts } from '../course/revisions/earlier-texts.ts';
 import { taskOf } from '../exam/exam-run.ts';
 import type { SatTask } from '../exam/sitting.ts';
-import type { Run, Work } from './work.ts';
+import type { Work } from './work.ts';
 
 export interface Answered<Copy> {
   /** The present revision if the answered one is missing. */
@@ -16,11 +16,9 @@ export interface Answered<Copy> {
   readonly name?: string;
 }
 
-type Origin = Pick<Work, 'release' | 'revision'> & { readonly runs?: readonly Pick<Run, 'options'>[] };
+type Origin = Pick<Work, 'release' | 'revision'>;
 type Named<Copy> = readonly { readonly name: string; readonly copy: Copy }[];
 type TaskFile = Pick<SatTask, 'name' | 'file' | 'kubernetes'>;
-
-const LAST_OF_GENERATION_1 = '0.9.0';
 
 export function answeredLesson(folder: LessonFolder, origin: Origin): Answered<Lesson> {
   const { lesson, earlier } = revisionsIn(folder);
@@ -40,16 +38,13 @@ export function lessonOf(folder: LessonFolder): Lesson {
 function choose<Copy>(
   present: Copy,
   earlier: Named<Copy>,
-  { release, revision, runs }: Origin,
+  { release, revision }: Origin,
   revisionOf: (copy: Copy) => string,
 ): Answered<Copy> {
-  // No learner began a cluster of a later generation in a revision that had been replaced before it.
-  const isLater = (runs?.[0]?.options.generation ?? 1) > 1;
-  const possible = earlier.filter(({ name }) => !isLater || !isPastRelease(name) || isNewer(name, LAST_OF_GENERATION_1));
-  const released = possible.filter(({ name }) => isPastRelease(name) && !isNewer(release, name));
+  const released = earlier.filter(({ name }) => isPastRelease(name) && !isNewer(release, name));
   // The text of the work's release comes first, because it may have the same goals and another start.
   const ofRelease = released.sort((a, b) => (isNewer(a.name, b.name) ? 1 : -1)).slice(0, 1);
-  const match = [...ofRelease, { copy: present }, ...possible].find(({ copy }) => revision === undefined || revisionOf(copy) === revision);
+  const match = [...ofRelease, { copy: present }, ...earlier].find(({ copy }) => revision === undefined || revisionOf(copy) === revision);
   if (match === undefined) return { copy: present, found: 'missing' };
   return { ...match, found: match.copy === present ? 'present' : 'earlier' };
 }

@@ -55,7 +55,6 @@ test.each<[field: string, good: unknown[], bad: unknown[]]>([
   [`${RUN}.begin`, [], [null, { type: 'reload' }, { type: 'start' }]],
   [`${WORK}.runs[1].begin`, [{ type: 'restore', revision: 1, atUs: 0.5 }], [{ type: 'other' }, { type: 'rewind', run: 0 }]],
   [`${RUN}.options`, [], [null, { keySecret: 1 }, { rootCertificate: 1 }]],
-  [`${RUN}.options.generation`, [1], [0, 1.5]],
   [`${RUN}.options.calendarMs`, [4_102_444_800_000], ['1', -5e12]],
   [`${RUN}.from`, [[0, 5000, '']], [null, [-1, 0, ''], [0, '0', ''], [0, 0, 0]]],
   [`${RUN}.to`, [[0, 5000, '']], [null, [0, 4999, '']]],

@@ -8,7 +8,7 @@ import { HAND_IN_LIMITS, plainName, TOO_LARGE } from './class/file-limits.ts';
 import { checkedWork, expectField, isRelease, isText, isTextMap, isWhole } from './read-work.ts';
 import type { Work } from './work.ts';
 
-/** 2 has revisions and generations. A reader of format 1 would ignore both, and give wrong marks. */
+/** 2 has revisions. A reader of format 1 would ignore them, and give wrong marks. */
 const FORMAT = 2;
 const MAX_GOALS = 1000;
 const MAX_PARTS = 50;

@@ -3,6 +3,7 @@ import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { applyEarly, applyLasting, delaysResume, lastingFaults } from '../../cluster/faults/lasting-faults.ts';
 import { bootLimitUs, createBootCheck } from '../../cluster/observe/boot-check.ts';
+import { saveLogs } from '../../cluster/saved/saved-logs.ts';
 import { withExactRelease } from '../../cluster/saved/saved-release.ts';
 import type { SavedState } from '../../cluster/saved/saved-state.ts';
 import { stateAtRevision } from '../../cluster/time/earlier-state.ts';
@@ -37,7 +38,9 @@ export function startedAt(lesson: Lesson, task: number, own: Run['options'], fil
 export function reloaded(before: LessonCluster, own: Run['options']): LessonCluster {
   const { lesson, cluster: left } = before.progress;
   const [faults, saved] = [lastingFaults(left), before.progress.save()];
-  const options = resumeOptions({ ...before.options, eventsBefore: 0 }, left.save(undefined, 'all'), left, own);
+  const state = left.save(undefined, 'all');
+  const resume = state && { ...state, files: { ...state.files, ...saveLogs(left.parts) } };
+  const options = resumeOptions({ ...before.options, eventsBefore: 0 }, resume, left, own);
   const cluster = createCluster(options);
   const late = applyEarly(cluster, faults);
   const isBooted = createBootCheck(cluster);

@@ -1,9 +1,9 @@
 // Applies the entries of a work to the reader's own clusters: at their recorded events, or else at their times.
-// A replay by time translates resourceVersions, generated names, and the addresses of pods and Services. It doesn't translate tokens,
+// A replay by time translates resourceVersions, generated names, container ids, and the addresses of pods and Services. It doesn't translate tokens,
 // node ports, the node on which a pod lands, or names that the learner typed inside `ssh` or `kubectl exec -it`.
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { withOwnVersions } from '../../cluster/time/own-versions.ts';
+import { ANSWER_US, awaitsAnswer, withOwnVersions } from '../../cluster/time/own-versions.ts';
 import { replaySteps } from '../../cluster/time/replay.ts';
 import { inputIn } from '../../cluster/time/session-format.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
@@ -37,9 +37,7 @@ interface PlayedRun {
   readonly steps: { readonly eventCount: number; readonly atUs: number; readonly delayUs: number; readonly inputs: number }[];
 }
 
-/** By times, an input waits this long for the answer to the one before. */
-const ANSWER_US = 1_000_000;
-/** And this long for a generated object that it names. */
+/** By times, an input waits this long for a generated object that it names. */
 const OBJECT_US = 10_000_000;
 const HOUR_MS = 3_600_000;
 
@@ -173,7 +171,7 @@ export class Player {
     // No command repairs the hidden faults of a drill or an exam task by their numbers.
     if (input.type === 'repair' && cluster.faults.hiddenUpTo > 0 && !(Number(input.id) > cluster.faults.hiddenUpTo)) return;
     if (!this.isExact && input.type === 'disconnect') this.waitFor(stage, () => this.#endedSessions.has(input.session), ANSWER_US);
-    let isAnswered = this.isExact || !['api', 'connect', 'login', 'visit'].includes(input.type);
+    let isAnswered = this.isExact || !awaitsAnswer(input);
     cluster.apply(this.isExact ? input : withOwnVersions(cluster, input), (output) => {
       isAnswered = true;
       if (output.type === 'end' && 'session' in input) this.#endedSessions.add(input.session);

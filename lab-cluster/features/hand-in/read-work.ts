@@ -1,5 +1,4 @@
 // Reads a work text, which may come from a stranger. It ignores unknown fields, which a later release may add.
-import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { isPlainObject } from '../../api/shared/object/plain-object.ts';
 import { parseTaggedJson } from '../../cluster/time/session-json.ts';
 import { type Checkpoint, type Note, type Work, WORK_FORMAT, WORK_LIMITS } from './work.ts';
@@ -50,7 +49,7 @@ export function checkedWork(work: unknown, path: string): Work {
   for (const [index, run] of runs.entries()) checkRun(run, `${path}.runs[${index}]`);
   const checked = work as unknown as Work;
   expectField(checked.runs[0]?.begin.type === 'start', `${path}.runs[0].begin`, 'a start');
-  return { ...checked, runs: checked.runs.map((run) => ({ ...run, options: asRecorded(run.options) })) };
+  return checked;
 }
 
 function checkRun(run: unknown, path: string): void {
@@ -59,8 +58,7 @@ function checkRun(run: unknown, path: string): void {
   const isKnown = isPlainObject(begin) && Object.hasOwn(BEGINS, String(begin['type']));
   expectField(isKnown && follows(begin, BEGINS), `${path}.begin`, 'a start, a rewind, a reload or a restore');
   expectField(isPlainObject(options), `${path}.options`, 'a map');
-  const { calendarMs = 0, keySecret = '', rootCertificate = '', generation = 1 } = options;
-  expectField(Number.isInteger(generation) && Number(generation) >= 1, `${path}.options.generation`, 'a whole number of 1 or more');
+  const { calendarMs = 0, keySecret = '', rootCertificate = '' } = options;
   expectField(typeof calendarMs === 'number' && Math.abs(calendarMs) <= LATEST_DATE_MS, `${path}.options.calendarMs`, 'a date');
   expectField(isText(keySecret) && isText(rootCertificate), `${path}.options`, 'a map whose keys and certificate are texts');
   expectField(isCheckpoint(from), `${path}.from`, 'a number of events, an instant and a hash');

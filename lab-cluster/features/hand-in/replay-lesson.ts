@@ -16,6 +16,8 @@ export interface ReplayedLesson extends LessonCluster {
   readonly isExact: boolean;
   /** A rewind or a restore has undone a part of the state that the learner was given. */
   readonly undoesStart: boolean;
+  /** The revision of etcd at which the learner took over after the last start. */
+  readonly startRevision: number;
 }
 
 /** In another history, a task may end this much later than it did for the learner. It covers the longest back-off of a container. */
@@ -62,7 +64,14 @@ class LessonReplay {
       this.#tasks = marksOf(progress.state(), this.#before, index).map((marks, task) => withoutFree(marks, this.#free.get(task)));
       if (this.#player.isOver) break;
     }
-    return { ...(present as LessonCluster), tasks: this.#tasks, isExact: this.#player.isExact, undoesStart: this.#undoesStart };
+    const { isExact } = this.#player;
+    return {
+      ...(present as LessonCluster),
+      tasks: this.#tasks,
+      isExact,
+      undoesStart: this.#undoesStart,
+      startRevision: this.#startRevision,
+    };
   }
 
   /** It compares the replayed clusters, because the numbers in a file may be edited. */

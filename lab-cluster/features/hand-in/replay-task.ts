@@ -17,8 +17,8 @@ export interface ReplayedTask {
 /** `task` must have the values of the work's seed. Throws an error if the work is damaged, or exceeds a limit. */
 export function replayTask(work: Work, task: ExamTask, samples: Samples, options: ReplayOptions = {}): ReplayedTask {
   return withPlayer(work, options, (player) => {
-    const { calendarMs = 0, generation } = work.runs[0]?.options ?? {};
-    const created = createDesk(task, samples, calendarMs + START_MS, generation);
+    const { calendarMs = 0 } = work.runs[0]?.options ?? {};
+    const created = createDesk(task, samples, calendarMs + START_MS);
     if (created.problem !== undefined) throw new Error(`the task ${task.name} does not start (${created.problem})`);
     let { desk } = created;
     const record = desk.files[START_RECORD];

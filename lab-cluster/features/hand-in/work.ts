@@ -35,7 +35,7 @@ export type WorkSource =
 export interface Run {
   readonly begin: Begin;
   /** The only options that come from the learner. The lesson or task sets all others. */
-  readonly options: Pick<ClusterOptions, 'calendarMs' | 'keySecret' | 'rootCertificate' | 'generation'>;
+  readonly options: Pick<ClusterOptions, 'calendarMs' | 'keySecret' | 'rootCertificate'>;
   /** Where the learner took over. */
   readonly from: Checkpoint;
   readonly entries: readonly Entry[];

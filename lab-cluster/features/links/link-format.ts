@@ -45,8 +45,7 @@ interface LinkHistory {
   /** A stored state, if the cluster did not begin empty. */
   readonly start?: { readonly timeUs: number };
   readonly inputs: readonly unknown[];
-  /** Absent if a link of format 1 or 2 has only the stored state. */
-  readonly end?: { readonly eventCount: number; readonly hash: string };
+  readonly end: { readonly eventCount: number; readonly hash: string };
 }
 
 /** Throws an error that names the field and the rule. It ignores unknown fields, which a later release may add. */
@@ -110,7 +109,6 @@ function checkHistory(history: unknown, eventsBefore: unknown): asserts history 
   const { start, inputs, end } = history;
   demand(start === undefined || (isPlainObject(start) && typeof start['timeUs'] === 'number'), 'history.start', 'a stored state');
   demand(Array.isArray(inputs) && inputs.length <= LINK_LIMITS.inputs, 'history.inputs', `a list of at most ${LINK_LIMITS.inputs}`);
-  if (end === undefined) return demand(start !== undefined && inputs.length === 0, 'history', 'a stored state alone, or have an end');
   demand(isPlainObject(end) && typeof end['hash'] === 'string', 'history.end', 'a map with a hash');
   const { eventCount } = end;
   const isCounted =
@@ -120,7 +118,7 @@ function checkHistory(history: unknown, eventsBefore: unknown): asserts history 
 
 function checkResult(result: unknown): asserts result is NonNullable<Link['result']> {
   demand(isPlainObject(result), 'result', 'a map');
-  const { state, faults } = result;
+  const { state, faults = [] } = result;
   demand(isPlainObject(state) && typeof state['timeUs'] === 'number', 'result.state', 'a stored state');
   demand(Array.isArray(faults) && faults.length <= LINK_LIMITS.faults, 'result.faults', `a list of at most ${LINK_LIMITS.faults}`);
 }

@@ -12,9 +12,9 @@ const link = {
 };
 const fragment = fragmentOf(link);
 
-test('writes format 3, and also reads the plain JSON of formats 1 and 2', () => {
-  expect(fragment).toMatch(/^link=3\.[\w-]+$/);
-  expect([linkWith(link), linkWith(link).replace('1.', '2.')].map(readLink)).toEqual([link, link]);
+test('writes format 4, and also reads format 3 and the plain JSON of formats 1 and 2', () => {
+  expect(fragment).toMatch(/^link=4\.[\w-]+$/);
+  expect([linkWith(link), linkWith(link).replace('1.', '2.'), fragment.replace('4.', '3.')].map(readLink)).toEqual([link, link, link]);
 });
 
 test('reads a link in any address, also with line breaks and punctuation from a mail', () => {

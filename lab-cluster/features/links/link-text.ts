@@ -1,14 +1,15 @@
-// Turns the content of a link into the fragment of an address, and back: `link=3.` and then packed JSON, in gzip, in base64url.
+// Turns the content of a link into the fragment of an address, and back: `link=4.` and then packed JSON, in gzip, in base64url.
 import { base64OfLatin, latinOfBase64 } from '../../base/text/base64.ts';
 import { utf8ByteText, utf8Length, utf8Text } from '../../base/text/utf8.ts';
 import { parseTaggedJson, taggedJson } from '../../cluster/time/session-json.ts';
+import { migrateLink } from '../../migrations/link-formats.ts';
 import { compress, decompress } from '../../unix/compress/gzip-format.ts';
 import { LAST_BLOCK, tightBlocks } from '../../unix/compress/tight-deflate.ts';
 import { checkedLink, type Link, LINK_LIMITS } from './link-format.ts';
 import { packJson, unpackJson } from './packing/packed-json.ts';
 
-/** Formats 1 and 2 have plain JSON. */
-const FORMATS = ['1', '2', '3'];
+/** Formats 1 and 2 have plain JSON. Up to format 3, a state has its volumes among its texts. */
+const FORMATS = ['1', '2', '3', '4'];
 const TOO_LARGE = `it holds more than ${LINK_LIMITS.unpackedBytes >> 20} MiB`;
 const DAMAGED = 'it is damaged or incomplete. Chat and email apps can truncate a long link, so ask for it as a file';
 /** The longest address or file that is read. */
@@ -25,7 +26,7 @@ export function fragmentOf(link: Link): string {
   const packed = base64OfLatin([...compress(bytes, [...lines.map(tightBlocks), LAST_BLOCK])].join(''));
   // An address comes before it.
   if (packed.length > MAX_LINK_CHARACTERS - 4096) throw new Error(TOO_LONG);
-  return `link=3.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `link=4.${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
 /** `text` is an address, or only its fragment. The address itself is never used. */
@@ -44,7 +45,7 @@ export function readLink(text: string): Link {
     throw new Error(DAMAGED);
   }
   if (content === undefined) throw new Error(TOO_LARGE);
-  return checkedLink(content);
+  return checkedLink(migrateLink(content, Number(format)));
 }
 
 /** Undefined if it is too large. */
@@ -52,5 +53,5 @@ function jsonIn(packed: string, format: string): string | undefined {
   let bytes = '';
   for (const part of decompress(latinOfBase64(packed.replaceAll('-', '+').replaceAll('_', '/'))))
     if ((bytes += part).length > LINK_LIMITS.unpackedBytes) return undefined;
-  return format === '3' ? unpackJson(bytes, LINK_LIMITS.unpackedBytes) : bytes;
+  return Number(format) >= 3 ? unpackJson(bytes, LINK_LIMITS.unpackedBytes) : bytes;
 }

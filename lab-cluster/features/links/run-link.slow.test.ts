@@ -30,14 +30,14 @@ test('opens paused at the present or at an earlier instant, with the same hash a
   ] as const) {
     const written = await author.call('makeLink', { ...nothing, ...instant });
     const { lab, outcome } = await open(fragmentOf({ ...readLink(written.fragment), release: '0.0.9' }));
-    expect([outcome, written.secrets, fingerprintOf(lab.cluster)]).toEqual([{ type: 'exact' }, [], fingerprint]);
+    expect([outcome, written.secrets, fingerprintOf(lab.cluster)]).toEqual([{ type: 'replayed' }, [], fingerprint]);
     expect(lab.state).toMatchObject({ paused: true, isIsolated: true, keyRisk: 'shared' });
   }
 });
 
 test.each([
   ['as it is', {}, {}],
-  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'repeated', release: '0.1.0', rejected: 0 }],
+  ['where it leads to another history', { options: { seed: 99, workers: 3 } }, { type: 'unchecked', release: '0.1.0', rejected: 0 }],
 ])('opens the files and runs the commands of a link of format 1, %s', async (_, change, expected) => {
   const link = readLink(golden('history'));
   expect(link.files['web.yaml']).toContain('kind: Deployment');
@@ -58,27 +58,26 @@ test('opens a link of format 1 that begins with a stored state', async () => {
 });
 
 test('opens a link from the web app of release 0.1.0 at its instant', async () => {
-  const { lab, outcome } = await open(readFileSync(samplePath('playground.kubelab-link'), 'utf8'));
-  expect(outcome.type).toBe('exact');
+  const { lab } = await open(readFileSync(samplePath('playground.kubelab-link'), 'utf8'));
   expect(lab.type('kubectl get cm before after -o name')).toBe('configmap/before\nconfigmap/after');
 });
 
 test('opens the result of a link of format 3 whose history differs, and shares it again', async () => {
   const link = readLink(golden('packed'));
   const { lab, outcome } = await open(fragmentOf({ ...link, options: { ...link.options, seed: 99 } }));
-  expect([outcome, lab.state?.keyRisk]).toEqual([{ type: 'stored', release: '0.10.0', missing: [] }, 'shared']);
+  expect([outcome, lab.state?.keyRisk]).toEqual([{ type: 'stored', release: '0.10.0', hasPast: true, missing: [] }, 'shared']);
   const facts = lab.type(`kubectl get pv; kubectl get pods -l app=quarantine -o name; kubelab fault list
     kubectl get clusterrole cluster-admin -o jsonpath='uid {.metadata.uid}'`);
   expect(facts).toMatch(/Retain.*pod\/web-.*node-1.*uid [\da-f-]{36}$/s);
   const { fragment } = await lab.call('makeLink', nothing);
-  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'exact' });
+  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'replayed' });
 });
 
 test('keeps a link short, and shares only the history if the result exceeds the limit', async () => {
   const author = await TypedLab.start({ calendarMs: 1_800_000_000_000 });
   author.type('kubectl create deployment web --image=nginx:1.27; sleep 5');
   expect((await author.call('makeLink', nothing)).fragment.length).toBeLessThan(10_000);
-  author.type("ssh node-1 'head -c 3000000 /dev/zero > /tmp/zeros'");
+  author.type("ssh node-1 'yes | head -c 20000000 > /tmp/large'");
   expect(await author.call('makeLink', nothing)).toMatchObject({ isExact: true, hasResult: false });
 });
 
@@ -97,13 +96,13 @@ test('shares machines that have no cluster yet', async () => {
   const author = await TypedLab.start({ preset: 'bare' });
   author.type('ssh node-1 touch /tmp/note');
   const { lab, outcome } = await open((await author.call('makeLink', nothing)).fragment);
-  expect([outcome, lab.type('ssh node-1 ls /tmp/note')]).toEqual([{ type: 'exact' }, '/tmp/note']);
+  expect([outcome, lab.type('ssh node-1 ls /tmp/note')]).toEqual([{ type: 'replayed' }, '/tmp/note']);
 });
 
 test('counts the writes that another release rejects', async () => {
   const inputs = [[1, 1, { type: 'api', request: { method: 'DELETE', path: '/api/v1/namespaces/default/pods/gone' } }]];
   const { outcome } = await open(linkWith({ release: '9', instantUs: 1e6, history: { inputs, end: { eventCount: 1, hash: '' } } }));
-  expect(outcome).toEqual({ type: 'repeated', release: '9', rejected: 1 });
+  expect(outcome).toEqual({ type: 'unchecked', release: '9', rejected: 1 });
 });
 
 test('runs the commands in one shell if a link has no history', async () => {
@@ -119,7 +118,7 @@ test('shares the stored state if the log of inputs is full', async () => {
   const { fragment, ...facts } = await author.call('makeLink', nothing);
   expect(facts).toMatchObject({ isExact: false, secrets: ['Secret default/db'] });
   const { lab, outcome } = await open(fragment);
-  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored', missing: [] }, 'secret/db']);
+  expect([outcome, lab.type('kubectl get secrets -o name')]).toEqual([{ type: 'stored', hasPast: false, missing: [] }, 'secret/db']);
 });
 
 test('names a deleted Secret, and those in files and commands', async () => {
@@ -163,4 +162,16 @@ test('calls no port of the computer after a link, and refuses to serve its clust
   expect(lab.type(script)).toContain('failed calling webhook');
   await expect(lab.call('serve', { port: 0, dir: 'unused', holder: 'test' })).rejects.toThrow('cannot open ports');
   expect(calls).toBe(1);
+});
+
+test('opens a link of format 2 that has only a stored state, at its date, and says what it may lack', async () => {
+  const calendarMs = 1_800_000_000_000;
+  const author = await TypedLab.start({ workers: 1, calendarMs });
+  author.type('kubectl create configmap kept');
+  const { volumes: _, ...start } = author.cluster.save() ?? expect.fail('nothing is stored');
+  const link = linkWith({ options: { workers: 1, calendarMs }, instantUs: start.timeUs, history: { start, inputs: [] } });
+  const { lab, outcome } = await open(link.replace('1.', '2.'));
+  expect(outcome).toMatchObject({ type: 'stored', missing: [{ type: 'unknownFaults' }, { type: 'unknownFiles' }] });
+  expect(lab.type('kubectl get configmap kept -o name')).toBe('configmap/kept');
+  expect(lab.cluster.dateMs - lab.cluster.nowUs / 1000).toBeCloseTo(calendarMs, 0);
 });

@@ -1,12 +1,11 @@
-// Builds the cluster of a link: by an exact replay, from its stored result, or by running its commands again, within the limits.
-import { asRecorded } from '../../api/shared/releases/generations.ts';
-import { RELEASE } from '../../base/release.ts';
+// Builds the cluster of a link: by an exact replay, by a repetition, from its stored result, or by running its commands, within the limits.
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
-import { repeatInputs, runTo, runToBoot } from '../../cluster/time/repeat-inputs.ts';
-import type { Missing } from '../../cluster/time/snapshots/missing.ts';
-import { startSnapshot } from '../../cluster/time/snapshots/start-snapshot.ts';
-import { replaySteps } from '../../cluster/time/replay.ts';
+import { reopen } from '../../cluster/time/reopen/reopen.ts';
+import { outcomeOf, type ReopenOutcome } from '../../cluster/time/reopen/reopened-text.ts';
+import { repeatHistory } from '../../cluster/time/reopen/repeat-history.ts';
+import { runTo, runToBoot } from '../../cluster/time/run-to.ts';
+import type { Snapshot } from '../../cluster/time/snapshots/snapshot.ts';
 import { inputIn, snapshotIn, stateIn } from '../../cluster/time/session-format.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
 import { ScriptRunner } from '../computer/script-runner.ts';
@@ -17,26 +16,26 @@ const SCRIPT_LIMIT_MS = 600_000;
 const MAX_OUTPUT = 20_000;
 
 export type LinkOutcome =
-  /** The history ran again to its recorded hash. */
-  | { readonly type: 'exact' }
-  /** The hash differs here, and the link has no result. `rejected` counts the writes that were refused. */
-  | { readonly type: 'repeated'; readonly release: string; readonly rejected: number }
-  /** `release` wrote a history whose hash differs here. It is absent if the link has no history. */
-  | { readonly type: 'stored'; readonly release?: string; readonly missing: readonly Missing[] }
+  /** The hash differs here, and the link has no result with which to check the repetition. `rejected` counts the writes that were refused. */
+  | { readonly type: 'unchecked'; readonly release: string; readonly rejected: number }
+  /** `release` wrote a history that does not replay exactly. It is absent after an exact replay, and if the link has no history. */
+  | (ReopenOutcome & { readonly release?: string })
   | { readonly type: 'script'; readonly exitCode: number; readonly output: string };
 
 interface LinkCluster {
   readonly cluster: Cluster;
   readonly options: ClusterOptions;
   readonly outcome: LinkOutcome;
+  /** If it has started from the link's result: that snapshot, and the repetition of its history. */
+  readonly snapshot?: Snapshot;
+  readonly past?: Pick<LinkCluster, 'cluster' | 'options'>;
 }
 
 /** `checked`: the link's options. It yields after some events, so that the caller can do other work. */
 export function* runLink(link: Link, checked: ClusterOptions): Generator<void, LinkCluster> {
   const { history, instantUs = 0, release = 'unknown' } = link;
   const options: ClusterOptions = {
-    // Only a link that pauses at an instant promises one exact state.
-    ...(link.instantUs === undefined ? checked : asRecorded(checked)),
+    ...checked,
     podLimit: Math.min(checked.podLimit ?? LINK_LIMITS.pods, LINK_LIMITS.pods),
     hasSharedKeys: true,
     ...(history?.start && { resume: withSharedKeys(stateIn(history.start, 'history.start')) }),
@@ -45,35 +44,29 @@ export function* runLink(link: Link, checked: ClusterOptions): Generator<void, L
   const inputs = history?.inputs.map(inputIn) ?? [];
   const wrong = inputs.findIndex(({ atUs }, index) => atUs > (inputs[index + 1]?.atUs ?? instantUs));
   if (wrong >= 0) throw new Error(`its history.inputs[${wrong}] must come before the next input and before its instant`);
-  if (history?.end !== undefined) {
-    const cluster = createCluster(options);
-    try {
-      yield* limited(cluster, replaySteps(cluster, inputs, { eventCount: history.end.eventCount, atUs: instantUs }));
-      if (cluster.traceHash === history.end.hash) return { cluster, options, outcome: { type: 'exact' } };
-    } catch (error) {
-      // The inputs of another release may fail at their recorded events, and still run at their times.
-      if (release === RELEASE && result === undefined) throw error;
-    }
-  }
+  const saved = history && {
+    release,
+    options,
+    inputs,
+    end: { eventCount: history.end.eventCount, atUs: instantUs },
+    hash: history.end.hash,
+  };
   if (result !== undefined) {
     const { eventsBefore: _, ...settings } = options;
-    const { missing, ...started } = yield* startSnapshot(
-      settings,
-      { ...result, state: withSharedKeys(withAllUids(result.state)) },
-      limited,
-    );
-    return { ...started, outcome: { type: 'stored', ...(history && { release }), missing } };
+    const snapshot = { ...result, state: withSharedKeys(withAllUids(result.state)) };
+    const opened = yield* reopen(saved, { snapshot, settings, written: result }, limited);
+    return { ...opened, outcome: { ...outcomeOf(opened), ...(history && opened.way !== 'replayed' && { release }) } };
+  }
+  if (saved !== undefined) {
+    const repetition = yield* repeatHistory(saved, limited);
+    return {
+      ...repetition,
+      outcome: repetition.hasSameHash ? { type: 'replayed' } : { type: 'unchecked', release, rejected: repetition.rejected },
+    };
   }
   const cluster = createCluster(options);
   yield* limited(cluster, runToBoot(cluster));
-  if (history === undefined) return { cluster, options, outcome: yield* limited(cluster, runScript(cluster, link)) };
-  if (history.end === undefined)
-    return { cluster, options, outcome: { type: 'stored', missing: [{ type: 'unknownFaults' }, { type: 'unknownFiles' }] } };
-  return {
-    cluster,
-    options,
-    outcome: { type: 'repeated', release, rejected: yield* limited(cluster, repeatInputs(cluster, inputs, instantUs)) },
-  };
+  return { cluster, options, outcome: yield* limited(cluster, runScript(cluster, link)) };
 }
 
 /** The result continues a sentence that begins with "it". */

@@ -1,5 +1,5 @@
 // What `kubelab help` prints, in a real and in the simulated terminal: the contents, a page, or the hits for a question.
-import { caveatOf, currentPlace, type Hit, type Manual, type ManualPage, NOTHING_FITS } from './manual-types.ts';
+import { caveatOf, type Hit, type Manual, type ManualPage, NOTHING_FITS } from './manual-types.ts';
 import { createSearch, type Search } from './search.ts';
 import { replaceLinks, sectionsOf } from './sections.ts';
 
@@ -16,7 +16,7 @@ interface Line {
 export function manualLines(manual: Manual, query: string): readonly Line[] {
   if (query === 'manual') return contentLines(manual);
   // A page's path in the repository works too.
-  const [id, anchor] = currentPlace(manual, query.replace(/^docs\/(.*)\.md/, '$1')).split('#');
+  const [id, anchor] = query.replace(/^docs\/(.*)\.md/, '$1').split('#');
   const page = [...manual.pages, ...(manual.steps ?? [])].find((each) => each.id === id);
   if (page === undefined) return hitLines(manual, query);
   const sections = sectionsOf(page);

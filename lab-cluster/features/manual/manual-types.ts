@@ -16,8 +16,6 @@ export interface Manual {
   readonly steps?: readonly ManualPage[];
   /** The questions that pages and actions answer, by the id of the page or command. */
   readonly questions?: Readonly<Record<string, readonly string[]>>;
-  /** The new place of each page or section that has moved, by its old place. */
-  readonly moved?: Readonly<Record<string, string>>;
   /** The size of each picture, by its name below media/. */
   readonly pictures: Readonly<Record<string, { readonly width: number; readonly height: number }>>;
 }
@@ -82,13 +80,6 @@ export function kindText({ kind, isRelated }: Hit): string {
 export function caveatOf(hits: readonly Hit[]): string | undefined {
   if (hits.length === 0) return NOTHING_FITS;
   return hits.every(({ isRelated }) => isRelated) ? ONLY_RELATED : undefined;
-}
-
-/** Bookmarks and older messages name places that have moved since. A section without an entry of its own follows its page. */
-export function currentPlace({ moved = {} }: Manual, place: string): string {
-  const page = place.replace(/#.*/, '');
-  const known = [place, page].find((each) => Object.hasOwn(moved, each));
-  return moved[known ?? ''] ?? place;
 }
 
 /** What the search may read during a mock exam. */

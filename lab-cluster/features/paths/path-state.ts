@@ -80,7 +80,7 @@ export function pathState(index: CourseIndex, learner: Learner, path: Path): Pat
 export function whereToContinue(index: CourseIndex, learner: Learner): StepState | undefined {
   const states = stepStates(index, learner);
   const last = learner.attempts.findLast(({ exam }) => exam === undefined)?.results[0]?.step;
-  // The progress of earlier releases has no dates, and does not say where the learner stopped.
+  // Without an attempt, no date says what the learner did last. And only the workspace in which they stopped knows where.
   const begun = last === undefined ? [...states.values()].findLast(({ isBegun, status }) => isBegun && status === 'open') : undefined;
   return states.get(learner.stopped?.step ?? '') ?? begun ?? states.get(nextStep(index, learner, last)?.id ?? '');
 }

@@ -1,5 +1,5 @@
 // Tests what Home computes from a learner's attempts: the next step, strength, proposals, and the limit of the memory.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { courseIndexOf, findStep } from './course-index.ts';
 import type { Attempt, Learner, StepResult } from './course-types.ts';
@@ -48,7 +48,7 @@ const anyAttempt = fc
 const anyLearner = fc
   .tuple(fc.array(anyAttempt, { maxLength: 40, size: 'max' }), fc.subarray(['lessons/dns', 'lessons/volumes']))
   .map(([attempts, finished]) => learnerOf(attempts, finished));
-const forAll = <T>(values: fc.Arbitrary<T>, check: (value: T) => void): void =>
+const forAll = <T>(values: fc.Arbitrary<T>, check: (value: T) => void): Promise<void> =>
   fc.assert(
     fc.property(values, (value) => {
       check(value);
@@ -193,9 +193,9 @@ describe('saved attempts', () => {
       expect(joinedAttempts(first, second)).toHaveLength(all.length);
     }));
 
-  test('lose only the damaged ones, whose problem names the field', () => {
+  test('lose only the damaged ones, whose problem names the field', async () => {
     const whole = attempt('task/claim', 1, 1);
-    forAll(fc.jsonValue(), (damaged) => expect(attemptsIn([damaged, whole])).toEqual([whole]));
+    await forAll(fc.jsonValue(), (damaged) => expect(attemptsIn([damaged, whole])).toEqual([whole]));
     expect(attemptProblem(attempt('task/claim', 1, -1))).toBe('.results[0].points must be a number from 0 to 1000000');
     expect(attemptProblem({ ...whole, id: '../a-b' })).toMatch(/^\.id must be/);
   });

@@ -40,8 +40,8 @@ test('a changed subPathExpr from envFrom is reported without a shell, and the us
 ---
 { apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { DIR: ${tag} } }`;
   };
-  const from = [{ path: 'old.yaml', text: version('v1') }];
-  const report = await reportOf(version('v2'), { only: ['upgrade'], from, ignored: ['changed-mount:api'] });
+  const from = [{ path: 'old.yaml', text: version('v1.0') }];
+  const report = await reportOf(version('v1.1'), { only: ['upgrade'], from, ignored: ['changed-mount:api'] });
   expect(report).toMatchObject({ outcome: 'passed', ignored: [{ because: expect.stringContaining('had the claim old in /srv') }] });
 });
 

@@ -9,9 +9,10 @@ import type { ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
 import type { ProjectConfig } from '../../manifests/project/config/config-types.ts';
 import type { ReleaseChoice } from '../../api/shared/releases/choice.ts';
+import type { Outcome, RunResult } from '../runner/result/result.ts';
 import type { ChangeEffect, ChangeSide, Side } from '../change/change-types.ts';
 
-export type { FilePlace };
+export type { FilePlace, Outcome };
 export type RehearsalSource = Part;
 
 export interface RehearsalRequest {
@@ -31,6 +32,8 @@ export interface RehearsalRequest {
   readonly leftOut?: readonly (LeftOut & { readonly place: FilePlace | undefined })[] | undefined;
   /** The config's corrections of what gets a stand-in. */
   readonly needs?: ProjectConfig['needs'];
+  /** The top of the repository. */
+  readonly root?: string | undefined;
   /** Sentences about the reader's choices, for the assumptions of the report. */
   readonly notes?: readonly string[] | undefined;
   readonly choice?: ReleaseChoice | undefined;
@@ -66,17 +69,17 @@ export type RehearsalResult =
   | { readonly type: 'refused'; readonly errors: readonly string[] }
   | { readonly type: 'cancelled' };
 
-export type Outcome = 'passed' | 'failed' | 'not-judged';
-
-export interface Report {
+export interface Report extends RunResult {
   /** Such as `v1.36.3`. */
   readonly kubernetes: string;
-  readonly outcome: Outcome;
+  /** The top of the repository, where its config belongs. */
+  readonly root?: string | undefined;
   readonly scenarios: readonly ScenarioResult[];
   readonly findings: readonly Finding[];
   /** The findings that the request has accepted. They have no repairs. */
   readonly ignored: readonly Finding[];
   readonly unavoidable: readonly UnavoidableLoss[];
+  /** The open questions. */
   readonly notJudged: readonly Remark[];
   /** Sentences. */
   readonly assumptions: readonly string[];
@@ -145,6 +148,10 @@ export interface Remark {
   readonly field: Path;
   /** Undefined if no file has the object. */
   readonly place?: FilePlace | undefined;
+  /** The line that contradicts it. */
+  readonly otherPlace?: FilePlace | undefined;
+  /** If "My cluster has it" answers it: the key to set under `needs` in the config. */
+  readonly need?: string | undefined;
   /** It is not judged, because kubelab has made up this value. */
   readonly madeUp?: MadeUpValue | undefined;
   /** It comes from the report of the change, so `because` has whole sentences. A finding then repeats an effect. */

@@ -1,27 +1,30 @@
 // Rehearses an application: runs each scenario with each variation, proves the repairs, and writes the report.
+import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import { nearestName } from '../../api/shared/names/nearest-name.ts';
 import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
 import { meaningOf } from '../../base/causes/catalogue.ts';
 import { ignorableNames, isIgnorable, nameInEntry } from '../../base/causes/ignored.ts';
 import { invariant } from '../../base/sim/invariant.ts';
 import { listed } from '../../base/text/phrases.ts';
-import { hidingValuesOf } from '../../explain/judge/hidden-secrets.ts';
+import { withoutUnreadValues } from '../../base/text/quoted-input.ts';
 import { definitionsIn, explainRefusal, refusalText } from '../../manifests/project/refused-file.ts';
 import { Release } from '../../manifests/project/release.ts';
+import { resultOf } from '../runner/result/result.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { type TriedChange, triedChange } from './change/tried-change.ts';
 import { isWeakness, withChange } from './change/with-change.ts';
 import { proveRepairs } from './proof.ts';
+import { questionsOf } from './questions.ts';
 import { sizeFor } from './release/sizing.ts';
 import { type Reported, type Round, Rounds, type StartHelpers } from './rounds.ts';
 import { createPlayer, type Player } from './run/play.ts';
-import type { Setup } from './run/run.ts';
+import type { Setup } from './run/rehearsal-run.ts';
 import { scenarios } from './scenarios/registry.ts';
 import type { Scenario } from './scenarios/scenario.ts';
 import { variationsFrom } from './variations.ts';
 import type * as Types from './rehearsal-types.ts';
 
-interface Judged extends Pick<Round, 'played'>, Pick<Types.Report, 'change'> {
+interface Judged extends Pick<Round, 'played' | 'caveats'>, Pick<Types.Report, 'change'> {
   readonly seen: readonly Reported[];
 }
 
@@ -34,6 +37,8 @@ export async function rehearse(
   const setup = setupOf(request);
   if ('errors' in setup) return { type: 'refused', errors: setup.errors };
   const { release, previous, size } = setup;
+  const objects = [...release.objects, ...(previous?.objects ?? [])];
+  const hide = <Shown>(shown: Shown): Shown => withoutSecrets(shown, objects);
   const variations = variationsFrom(seed);
   const chosen = scenarios.filter(({ name, startsWithPrevious }) =>
     only.length > 0 ? only.includes(name) : !startsWithPrevious || previous,
@@ -45,7 +50,7 @@ export async function rehearse(
   const announce = (): Pick<Types.Progress, 'found'> => {
     if (judged === undefined || hasAnnounced) return {};
     hasAnnounced = true;
-    return { found: resultsOf(judged, release, new Map()).findings.map(({ instant: _, ...remark }) => remark) };
+    return { found: hide(resultsOf(judged, release, new Map(), []).findings.map(({ instant: _, ...remark }) => remark)) };
   };
   const judge = (round: Round, old: Round['seen'] = []): Judged => ({
     ...round,
@@ -70,7 +75,10 @@ export async function rehearse(
   const kubernetes = chosenRelease(request.choice ?? {});
   const ofRuns = new Set([...round.assumptions, ...(tried?.assumptions ?? [])]);
   const assumptions = [...notes, `The cluster runs ${releaseTitle(kubernetes)}.`, ...assumptionsOf(size, variations), ...ofRuns];
-  return { type: 'report', report: { ...resultsOf(judged, release, repairs), assumptions, variations, kubernetes: kubernetes.version } };
+  // The report of a change has the questions that the change raises.
+  const questions = previous === undefined ? questionsOf(setup, judged.seen) : [];
+  const results = resultsOf(judged, release, repairs, questions);
+  return { type: 'report', report: hide({ ...results, assumptions, variations, kubernetes: kubernetes.version, root: request.root }) };
 }
 
 /** Plays the scenarios that have failed with the previous version too. Undefined if the caller has cancelled. */
@@ -97,7 +105,7 @@ async function changeOf(
   beforeRun: Types.BeforeRun,
 ): Promise<TriedChange | Types.RehearsalResult> {
   invariant(sides !== undefined, () => 'an upgrade needs the files of both versions');
-  const standing = { done: 0, total, text: 'the effects of the change', ...standingOf({ played: [], seen: [] }, chosen) };
+  const standing = { done: 0, total, text: 'the effects of the change', ...standingOf({ played: [], seen: [], caveats: [] }, chosen) };
   if ((await beforeRun(standing)) === 'cancel') return { type: 'cancelled' };
   const tried = await triedChange({ ...sides, cluster: { seed, images: sides.images }, accepted: ignored, progress: () => undefined });
   return 'errors' in tried ? { type: 'refused', errors: tried.errors } : tried;
@@ -114,13 +122,13 @@ function setupOf(request: Types.RehearsalRequest): Setup | { readonly errors: re
   const release = new Release(request.sources, namespace);
   const previous = request.from && new Release(request.from, namespace);
   const removesAll = release.isEmpty && previous !== undefined && previous.objects.length > 0;
-  const errors = [...nameErrors(request), ...(removesAll ? [] : fileErrors(release, choice)).map(hidingValuesOf([]))];
+  const errors = [...nameErrors(request), ...(removesAll ? [] : fileErrors(release, choice)).map(withoutUnreadValues)];
   if (errors.length > 0)
     return { errors: [...errors, ...(release.objects.length === 0 ? leftOut.map(({ text }) => `note: ${text}`) : [])] };
   const size = sizeFor([release.objects, previous?.objects ?? []]);
   return typeof size === 'string'
     ? { errors: [`error: ${size}`] }
-    : { release, previous, size, images, ignored, leftOut, needs, choice, changes: [] };
+    : { release, previous, size, images, ignored, leftOut, needs, choice, suppliesPlatform: true, changes: [] };
 }
 
 function fileErrors(release: Release, choice: Setup['choice']): readonly string[] {
@@ -160,6 +168,7 @@ function resultsOf(
   round: Judged,
   release: Release,
   repairs: ReadonlyMap<string, Types.ProvenRepair>,
+  questions: readonly Omit<Types.Remark, 'scenarios'>[],
 ): Omit<Types.Report, 'assumptions' | 'variations' | 'kubernetes'> {
   const remarkOf = ({
     cause,
@@ -172,8 +181,19 @@ function resultsOf(
     place,
     isOfChange,
     madeUp,
+    otherPlace,
   }: Reported): Types.Remark => {
-    const remark = { cause, scenarios: names, what, because, advice, object, field, ...(madeUp && { madeUp }) };
+    const remark = {
+      cause,
+      scenarios: names,
+      what,
+      because,
+      advice,
+      object,
+      field,
+      ...(madeUp && { madeUp }),
+      ...(otherPlace && { otherPlace }),
+    };
     return isOfChange ? { ...remark, place, isOfChange } : { ...remark, place: place ?? (object && release.placeOf(object, field)) };
   };
   const findingOf = (seen: Reported): Types.Finding => ({ ...remarkOf(seen), repair: repairs.get(seen.key), instant: seen.instant });
@@ -182,13 +202,19 @@ function resultsOf(
     .filter((seen) => !seen.isIgnored)
     .map(findingOf)
     .sort(byPlace);
-  const notJudged = having('not-judged')
-    .filter((seen) => !seen.isIgnored)
-    .map(remarkOf);
-  const results = scenarioResults(round);
-  const isJudged = notJudged.length === 0 && results.some(({ outcome }) => outcome === 'passed');
+  const names = round.played.map(({ scenario }) => scenario.name);
+  const questioned = names.includes('start') ? ['start'] : names;
+  const unclear = having('not-judged').filter((seen) => !seen.isIgnored);
+  const notJudged = [...questions.map((question) => ({ ...question, scenarios: questioned })), ...unclear.map(remarkOf)];
+  const results = scenarioResults(round, questions.length > 0 ? questioned : []);
+  const ledger = [
+    ...notJudged.map(() => ({ type: 'unclear-failure', objects: [] }) as const),
+    // Nothing was tried if no scenario applies.
+    ...(results.every(({ outcome }) => outcome === 'skipped') ? [{ type: 'pending', objects: [] } as const] : []),
+    ...round.caveats,
+  ];
   return {
-    outcome: findings.length > 0 ? 'failed' : isJudged ? 'passed' : 'not-judged',
+    ...resultOf({ failures: findings, ledger }),
     scenarios: results,
     findings,
     ignored: round.seen.filter((seen) => seen.isIgnored).map(findingOf),
@@ -198,17 +224,14 @@ function resultsOf(
   };
 }
 
-function scenarioResults({ played, seen }: Judged): readonly Types.ScenarioResult[] {
+/** `questioned`: the scenarios that an open question of the files keeps from passing. */
+function scenarioResults({ played, seen }: Judged, questioned: readonly string[] = []): readonly Types.ScenarioResult[] {
   return played.map(({ scenario: { name, summary }, runs, seconds, isSkipped }) => {
-    const has = (verdict: Reported['verdict']): boolean =>
-      seen.some((each) => each.verdict === verdict && each.scenarios.includes(name) && !each.isIgnored);
-    return {
-      name,
-      summary,
-      runs,
-      seconds,
-      outcome: has('finding') ? 'failed' : has('not-judged') ? 'not-judged' : isSkipped ? 'skipped' : 'passed',
-    };
+    const own = seen.filter((each) => each.scenarios.includes(name) && !each.isIgnored);
+    const failures = own.filter(({ verdict }) => verdict === 'finding');
+    const isOpen = questioned.includes(name) || own.some(({ verdict }) => verdict === 'not-judged');
+    const { outcome } = resultOf({ failures, ledger: isOpen ? [{ type: 'unclear-failure', objects: [] }] : [] });
+    return { name, summary, runs, seconds, outcome: outcome === 'passed' && isSkipped ? 'skipped' : outcome };
   });
 }
 

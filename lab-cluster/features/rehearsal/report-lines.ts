@@ -1,6 +1,7 @@
 // Words the report of a rehearsal. It names no number of lost requests, because that would be no forecast for a real cluster.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
+import { confirmSentence } from '../runner/result/confirm-command.ts';
 import { changeLines, needsReview } from './change/change-lines.ts';
 import { notRunText, SHARED_TITLE, sharedTexts } from './change/shared-text.ts';
 import type { Finding, RehearsedChange, Remark, Report, ReportLine, UnavoidableLoss } from './rehearsal-types.ts';
@@ -44,10 +45,10 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
       ? section('Repairs:', report.findings.filter(isOwn).flatMap(repairLines))
       : report.findings.filter(isOwn).flatMap((finding) => findingLines(remarkLines(finding, showPath)))),
     ...section(`${SHARED_TITLE}:`, report.change === undefined ? [] : sharedTexts(report.change)),
-    ...section(
-      'Not judged:',
-      report.notJudged.flatMap((remark) => remarkLines(remark, showPath)),
-    ),
+    ...section('Open questions:', [
+      ...report.notJudged.flatMap((remark) => remarkLines(remark, showPath)),
+      ...confirmLines(report, showPath),
+    ]),
     ...section(
       'Ignored:',
       report.ignored.map((remark) => headline(remark, showPath)),
@@ -59,13 +60,22 @@ export function reportLines(report: Report, showPath: ShowPath = String, follows
       tone: TONES[outcome],
     })),
     GAP,
-    report.outcome === 'passed' && report.change ? upgradeLine(report.change) : { text: lastLine(report), tone: TONES[report.outcome] },
+    report.outcome === 'passed' && report.change
+      ? upgradeLine(report, report.change)
+      : { text: lastLine(report), tone: TONES[report.outcome] },
   ];
 }
 
 export function remarkLines(remark: Remark & Pick<Finding, 'repair'>, showPath: ShowPath = String): readonly string[] {
   const next = nextStep(remark);
-  return [headline(remark, showPath), `  ${remark.isOfChange ? '' : 'because '}${remark.because}.`, ...(next ? [`  → ${next}`] : [])];
+  const { isOfChange, because, otherPlace } = remark;
+  const other = otherPlace === undefined ? '' : ` (see ${showPath(otherPlace.path)}:${otherPlace.line})`;
+  return [headline(remark, showPath), `  ${isOfChange ? '' : 'because '}${because}${other}.`, ...(next ? [`  → ${next}`] : [])];
+}
+
+function confirmLines({ notJudged, root }: Report, showPath: ShowPath): readonly string[] {
+  const needs = notJudged.flatMap(({ need }) => need ?? []);
+  return needs.length === 0 ? [] : [confirmSentence(needs, root === undefined ? '.' : showPath(root))];
 }
 
 export function nextStep(remark: Remark & Pick<Finding, 'repair'>): string | undefined {
@@ -77,8 +87,9 @@ export function nextStep(remark: Remark & Pick<Finding, 'repair'>): string | und
 
 /** Without the timelines, whose inputs contain the user's Secrets. */
 export function reportJson(report: Report, showPath: ShowPath = String): string {
-  const placed = <T extends Pick<Remark, 'place'>>({ place, ...rest }: T): object => ({
+  const placed = <T extends Pick<Remark, 'place' | 'otherPlace'>>({ place, otherPlace, ...rest }: T): object => ({
     ...rest,
+    ...(otherPlace && { otherPlace: { file: showPath(otherPlace.path), line: otherPlace.line } }),
     ...(place && { file: showPath(place.path), line: place.line }),
   });
   const finding = ({ instant: { scenario, options, timeUs }, repair, ...rest }: Finding): object => ({
@@ -88,6 +99,7 @@ export function reportJson(report: Report, showPath: ShowPath = String): string 
   });
   const { findings, ignored, unavoidable, notJudged, change } = report;
   const lists = {
+    root: report.root === undefined ? undefined : showPath(report.root),
     findings: findings.map(finding),
     ignored: ignored.map(finding),
     unavoidable: unavoidable.map(placed),
@@ -116,20 +128,21 @@ function unavoidableLines(losses: readonly UnavoidableLoss[]): readonly string[]
   });
 }
 
-function upgradeLine(change: RehearsedChange): ReportLine {
+function upgradeLine({ title, caveat }: Report, change: RehearsedChange): ReportLine {
   const review = change.effects.some(needsReview) ? ', but the upgrade has effects to review' : '';
   const findings = sharedTexts(change).length > 0 ? 'no new findings' : 'no findings';
   return {
-    text: `Passed${notRunText(change)}: ${findings} under these assumptions${review}.`,
+    text: `${title}${notRunText(change)}: ${findings}${review}. ${caveat}`.trimEnd(),
     tone: review || change.notRun.length > 0 ? 'risky' : 'good',
   };
 }
 
-function lastLine({ outcome, findings }: Report): string {
-  if (outcome === 'not-judged') return 'Not passed: the rehearsal cannot judge all of this application.';
-  if (outcome === 'passed') return 'Passed: no findings under these assumptions.';
+function lastLine({ outcome, title, caveat, findings, notJudged }: Report): string {
+  if (outcome === 'passed') return `${title}: no findings. ${caveat}`.trimEnd();
+  if (outcome === 'not-judged')
+    return `${title}: ${notJudged.length === 0 ? 'no chosen scenario applies to the application' : `no findings, but ${counted(notJudged.length, 'question')} to answer`}.`;
   const proven = findings.filter(({ repair }) => repair !== undefined).length;
   const joint = findings.filter(({ repair }) => repair?.isProvenWithOthers === true).length;
   const limit = joint === 0 ? '' : ` (${joint} only together with the others)`;
-  return `Failed: ${counted(findings.length, 'finding')}, ${proven} with a proven repair${limit}. A finding says what can happen, not how often.`;
+  return `${title}: ${counted(findings.length, 'finding')}, ${proven} with a proven repair${limit}. A finding says what can happen, not how often.`;
 }

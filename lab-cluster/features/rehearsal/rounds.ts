@@ -1,10 +1,11 @@
 // A round runs scenarios with all variations on one version of the application, and merges what the runs have in common.
 import { grouped } from '../../manifests/application/surroundings.ts';
+import type { Caveat } from '../runner/result/ledger.ts';
 import type { BeforeRun, FailingInstant, ObjectChange, Progress, Remark, Variation } from './rehearsal-types.ts';
 import type { Observation } from './run/observations.ts';
 import { RunQueue } from './run-queue.ts';
 import { createPlayer, type Played, type Player, type RunOrder } from './run/play.ts';
-import type { Setup } from './run/run.ts';
+import type { Setup } from './run/rehearsal-run.ts';
 import type { Scenario } from './scenarios/scenario.ts';
 
 export interface Merged extends Observation {
@@ -25,6 +26,7 @@ export interface Round {
   }[];
   readonly seen: readonly Merged[];
   readonly assumptions: ReadonlySet<string>;
+  readonly caveats: readonly Caveat[];
 }
 
 /** `soFar` is the unfinished round. */
@@ -136,6 +138,7 @@ function roundOf(scenarios: readonly Scenario[], runs: number, results: readonly
   return {
     played,
     assumptions: new Set(results.flatMap(({ assumptions }) => assumptions)),
+    caveats: results.flatMap(({ caveats }) => caveats),
     seen: [...grouped(seen, ({ key }) => [key]).values()].map((same) => same.reduce(merge)),
   };
 }

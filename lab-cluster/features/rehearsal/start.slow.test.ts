@@ -57,20 +57,12 @@ test('names the template of a kind that Kubernetes has removed', async () => {
   expect(findings).toMatchObject([{ cause: 'rejected', place: { path: '/app/templates/a.yaml', line: 1 } }]);
 });
 
-test('does not judge an image that only real nodes may have, and fails for one that no node can use', async () => {
-  const pods = [
-    pod('never', 'acme/api:1', 'Never'),
-    pod('loaded', 'my-api:1'),
-    pod('always', 'my-api:1', 'Always'),
-    pod('typo', 'ngnix:1'),
-  ];
-  const { ignored, notJudged } = await reportOf(pods.join('\n---\n'), { only, ignored: ['broken'] });
-  expect([...notJudged, ...ignored].map(({ cause, object }) => `${cause}:${object?.name}`)).toEqual([
-    'local-image:never',
-    'local-image:loaded',
-    'broken:always',
-    'broken:typo',
-  ]);
+test('supplies an image that only real nodes may have, as try does, and fails for a mistyped one', async () => {
+  const pods = [pod('never', 'acme/api:1', 'Never'), pod('loaded', 'my-api:1'), pod('typo', 'ngnix:1')];
+  const { ignored, notJudged, assumptions } = await reportOf(pods.join('\n---\n'), { only, ignored: ['broken', 'image-cannot-be-pulled'] });
+  expect(notJudged).toEqual([]);
+  expect(ignored.map(({ cause, object }) => `${cause}:${object?.name}`)).toEqual(['broken:typo']);
+  expect(assumptions.join()).toContain('the cluster has the image my-api:1');
 });
 
 test('tells apart the findings of one template in two namespaces', async () => {
@@ -92,7 +84,7 @@ test('explains a crash at the start by its reason, and not by a risk of later up
   const template = `{ metadata: { labels: { app: db } }, spec: { containers: [${server}], volumes: [{ name: data, persistentVolumeClaim: { claimName: db } }] } }`;
   const text = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: db }, spec: { selector: { matchLabels: { app: db } }, template: ${template} } }
 ---
-{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: db }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`;
+{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: db }, spec: { storageClassName: gp2, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`;
   expect((await reportOf(text, { only })).findings).toMatchObject([
     { cause: 'broken', because: expect.stringContaining('lost+found'), field: expect.arrayContaining(['mountPath']) },
   ]);
@@ -121,19 +113,16 @@ test.each([
   expect(findings).toMatchObject([{ cause: 'rejected', object: { kind: 'Boat' }, advice: expect.stringContaining(advice) }]);
 });
 
-test.each([
-  ['a local image', 'local-image', 'imagePullPolicy: Never', 'hook-failed'],
-  ['a Secret that its chart creates later', 'rejected', 'envFrom: [{ secretRef: { name: own } }]', 'hook-succeeded'],
-])('reports a hook with %s as %s', async (_, cause, setting, policy) => {
+test('reports a hook that needs a Secret which its chart creates later', async () => {
   const { findings, notJudged } = await reportOfFolder({
     ...chart,
     '/app/templates/secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: { name: own }',
     '/app/templates/job.yaml': `apiVersion: batch/v1
 kind: Job
-metadata: { name: migrate, annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: ${policy} } }
-spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, image: "acme/migrate:1", ${setting} }] } } }`,
+metadata: { name: migrate, annotations: { helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded } }
+spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, image: "acme/migrate:1", envFrom: [{ secretRef: { name: own } }] }] } } }`,
   });
-  expect([...findings, ...notJudged]).toMatchObject([{ cause, place: { path: '/app/templates/job.yaml' } }]);
+  expect([...findings, ...notJudged]).toMatchObject([{ cause: 'rejected', place: { path: '/app/templates/job.yaml' } }]);
 });
 
 test('gives the line of a manifest without a name, and does not blame the routes to a local image beside it', async () => {
@@ -145,7 +134,7 @@ test('gives the line of a manifest without a name, and does not blame the routes
   ];
   expect(await reportOf(manifests.join('\n---\n'), { only })).toMatchObject({
     findings: [{ cause: 'rejected', place: { line: 3 } }],
-    notJudged: [{ cause: 'local-image' }],
+    notJudged: [],
   });
 });
 
@@ -173,9 +162,9 @@ test('an upgrade may bring a definition after its object, and the report names t
   expect(assumptions).toContainEqual(expect.stringContaining('installed before their objects'));
 });
 
-test('says that a CronJob was not run, and that a Service has no pods', async () => {
+test('says that a suspended CronJob was not run, and that a Service has no pods', async () => {
   const template = '{ spec: { restartPolicy: Never, containers: [{ name: main, image: busybox, command: ["false"] }] } }';
-  const spec = `{ schedule: "0 3 * * *", jobTemplate: { spec: { template: ${template} } } }`;
+  const spec = `{ suspend: true, schedule: "0 3 * * *", jobTemplate: { spec: { template: ${template} } } }`;
   const off = `${flowWorkload('spare', { spec: 'replicas: 0,' })}\n---\n${flowService('spare')}`;
   const { assumptions } = await reportOf(
     `{ apiVersion: batch/v1, kind: CronJob, metadata: { name: report }, spec: ${spec} }\n---\n${off}`,

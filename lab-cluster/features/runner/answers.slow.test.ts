@@ -62,6 +62,15 @@ describe('redirects', () => {
     expect(await tried(files)).toMatchObject({ outcome: 'failed', requests: [{ answer: 'redirect loop', result: 'broken' }] });
   });
 
+  test.each(['http://web/', 'http://web.default.svc.cluster.local/'])(
+    'a redirect to %s fails, as no browser can follow it',
+    async (url) => {
+      const { outcome, causes } = await tried(redirected(url));
+      expect(outcome).toBe('failed');
+      expect(causes[0]?.text).toContain(`redirected to ${url}, but that address only works inside the cluster`);
+    },
+  );
+
   test('a new redirect to another site is a warning, and its answer is only assumed', async () => {
     const files = redirected('https://elsewhere.example/');
     expect((await changed(files)).lines).toContain('may-fail worse-answer shop');
@@ -126,12 +135,12 @@ describe('logins', () => {
 
   test('a change fails if it adds a client with a wrong password', async () => {
     const [client = '', ...server] = postgres('postgres://postgres:other456@db/postgres');
-    expect((await changed([...server, `«|${client}»`])).lines).toContain('!fails-now worse-answer api');
+    expect((await changed([...server, `«|${client}»`])).lines).toContain('!fails-now broken api');
   });
 
   test('a change names a wrong password that both versions have', async () => {
     const files = postgres('postgres://postgres:other456@db/postgres').map((text) => text.replace('acme/api:1', 'acme/api:«1|2»'));
-    expect((await changed(files)).environments).toMatchObject([{ shared: ['Deployment api cannot use its database'] }]);
+    expect((await changed(files)).environments).toMatchObject([{ shared: ['Deployment api does not work'] }]);
   });
 
   test('a missing user is only a warning if a Job may create it', async () => {
@@ -171,10 +180,10 @@ describe('logins', () => {
     expect((await changed([client, ...server])).lines).toContain('may-fail worse-answer api');
   });
 
-  test('a database that does not exist is only a warning, because the program may create it', async () => {
+  test('a database that does not exist is only a question, because the program may create it', async () => {
     const files = postgres('postgres://postgres:first123@db/orders');
-    expect(await tried(files)).toMatchObject({ outcome: 'passed', causes: [{ type: 'warning', text: expect.stringContaining('orders') }] });
-    expect((await reportOf(files.join('\n---\n'), { only: ['start'] })).findings).toEqual([]);
+    expect(await tried(files)).toMatchObject({ outcome: 'not-judged', questions: [{ text: expect.stringContaining('orders') }] });
+    expect((await reportOf(files.join('\n---\n'), { only: ['start'] })).outcome).toBe('not-judged');
   });
 
   test('a client whose settings have no password may have one in its code', async () => {

@@ -8,9 +8,10 @@ import type { Path } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { failureOf } from '../../cluster/observe/observe-request.ts';
 import type { LoggedRequest } from '../../components/network/logged-request.ts';
+import { HIDDEN } from '../../explain/judge/hidden-secrets.ts';
 import { failureAt, type RequestFailure } from '../../explain/judge/request/judge-request.ts';
 import { objectNamed } from '../../explain/judge/request/failed-call.ts';
-import { isOfRedirect, redirectLoop, redirectToClosedPort } from '../../explain/judge/request/redirects.ts';
+import { isOfRedirect, redirectLoop, redirectToClosedPort, redirectToClusterName } from '../../explain/judge/request/redirects.ts';
 import { type InstalledFiles, type Ruled, rulingOn } from '../../explain/judge/settled/ruling.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import type { Application } from '../../manifests/application/application.ts';
@@ -22,8 +23,13 @@ import type { RequestCause } from '../../pictures/request/cause-types.ts';
 import { sentenceText } from '../../pictures/sequence/texts.ts';
 import { parseUrl } from '../../unix/http/url.ts';
 import type { ServerFault } from '../../unix/network.ts';
+import { whenSiteIsEmpty } from './empty-site.ts';
 import type { CallProbe, EntranceProbe, Probe } from './probes.ts';
 import type { Answer } from './requests.ts';
+import { shownRedirect } from './shown-redirect.ts';
+import { isDown } from '../../explain/judge/settled/workload-state.ts';
+import { workloadOf } from '../../manifests/application/workload.ts';
+import { storeKeyOf } from './waiting.ts';
 
 /** `unverified`: a status from 400 to 499, which a sound server may give, a redirect out of the cluster, or a needless password. */
 export const GRADES = ['good', 'unverified', 'failed'] as const;
@@ -40,8 +46,8 @@ export interface Failure {
   readonly because: string;
   /** The field to correct, as far as it is known. */
   readonly place: { readonly object: KubeObject; readonly path: Path };
-  /** `likely`: it depends on the real program or cluster. `unknown`: the simulation may well be at fault. */
-  readonly certainty: 'proven' | 'likely' | 'unknown';
+  /** A proven failure makes the application broken. Any other one depends on the real program or cluster, and is an open question. */
+  readonly certainty: 'proven' | 'unproven';
 }
 
 /** Their simulated side is not the user's: a proxy's namespace, a client's address, a certificate, or the internet. */
@@ -61,7 +67,7 @@ export function requestOf({ last }: Answer): LoggedRequest {
 
 export function gradeOf(answer: Answer): Grade {
   const { result, loss, fault } = requestOf(answer);
-  if (answer.unfollowed !== undefined) return answer.unfollowed.reason === 'loop' ? 'failed' : 'unverified';
+  if (answer.unfollowed !== undefined) return answer.unfollowed.reason === 'outside' ? 'unverified' : 'failed';
   if (isRuleIgnored(requestOf(answer))) return 'failed';
   if (result?.status.startsWith('4') || isNeedlessPassword(fault)) return 'unverified';
   const isRefused = fault?.type === 'login' || fault?.type === 'database';
@@ -69,7 +75,7 @@ export function gradeOf(answer: Answer): Grade {
 }
 
 /** Whether the answer counts against the application by itself. A call without a connection doesn't, as the program may never make it. */
-export function isFailure({ type }: Probe, answer: Answer): boolean {
+function isFailure({ type }: Probe, answer: Answer): boolean {
   const { fault } = requestOf(answer);
   return isNeedlessPassword(fault) || (gradeOf(answer) === 'failed' && (type === 'entrance' || fault !== undefined));
 }
@@ -98,16 +104,33 @@ function isNeedlessPassword(fault: ServerFault | undefined): boolean {
 export function answerText(answer: Answer): string {
   const { result, loss, fault } = requestOf(answer);
   if (answer.unfollowed?.reason === 'loop') return 'redirect loop';
+  if (answer.unfollowed?.reason === 'cluster-name') return 'dead redirect';
   if (loss?.type === 'noPort') return 'refused';
   if (result?.status) return result.status;
   if (fault?.type === 'login' || fault?.type === 'database') return 'login refused';
   return result === undefined ? 'timed out' : result.failure || 'connected';
 }
 
-/** Undefined for a good answer, and for a redirect out of the cluster. */
+/** Undefined for a good answer, for a redirect out of the cluster, and for a call that only kubelab's own guesses have spoilt. */
 export function failureIn(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
   const found = causeOf(cluster, answer);
-  return found && judged(cluster, probe, found, gradeOf(answer));
+  if (found === undefined) return undefined;
+  if (probe.type === 'call' && isOfGuess(probe, found, cluster.parts.application.at(found.call.startUs))) return undefined;
+  return judged(cluster, probe, found, gradeOf(answer));
+}
+
+/** The failure, if it counts against the application. Most answers from 400 to 499 don't, as only the real program knows its paths and users. */
+export function countedFailure(cluster: Cluster, probe: Probe, answer: Answer): Failure | undefined {
+  if (gradeOf(answer) === 'good') return undefined;
+  const failure = failureIn(cluster, probe, answer);
+  if (failure === undefined || isFailure(probe, answer) || lacksRewrite(failure)) return failure;
+  const when = failure.cause.type === 'empty-volume' ? whenSiteIsEmpty(cluster, failure.call) : undefined;
+  return when && { ...failure, certainty: when === 'always' ? 'proven' : 'unproven' };
+}
+
+/** The Ingress has asked for a rewrite that its controller ignores. */
+export function lacksRewrite({ cause }: Failure): boolean {
+  return cause.type === 'path-not-rewritten' && cause.blames === 'application';
 }
 
 /** The same for a request of steady traffic that has failed at this Service. */
@@ -122,17 +145,28 @@ function judged(cluster: Cluster, probe: Sender, found: RequestFailure, grade: G
   const path = probe.type === 'call' ? (probe.login?.path ?? probe.address.setting.path) : [];
   const place = cause.fix && blamed ? { object: blamed, path: cause.fix.place.path } : { object: probe.object, path };
   const because = sentenceText(found.because ?? cause.sentence);
-  return { cause, call, because, place, certainty: certaintyOf(probe, grade, found, cluster.parts.application.at(call.startUs)) };
+  const isSure = isProven(probe, grade, found, cluster.parts.application.at(call.startUs)) && !hasDoubtfulPods(cluster, probe, call);
+  return { cause, call, because, place, certainty: isSure ? 'proven' : 'unproven' };
+}
+
+/** Whether the request depends on pods that fail here, but might work with their real program. */
+function hasDoubtfulPods(cluster: Cluster, probe: Sender, { startUs }: LoggedRequest): boolean {
+  const model = cluster.parts.application.at(startUs);
+  const workloads = objectsBehind(objectIn(model, probe), model).filter((each) => workloadOf(each) !== undefined && isDown(each));
+  return workloads.some((each) => ruledOn(cluster, storeKeyOf(cluster, each), undefined, startUs)?.ruling.state === 'uncertain');
 }
 
 /** The judge's cause of an answer that is not good. */
 export function causeOf(cluster: Cluster, answer: Answer): RequestFailure | undefined {
   const { sent, last, unfollowed } = answer;
   const call = requestOf(answer);
-  if (unfollowed?.reason === 'loop') return failureAt(call, redirectLoop(sent.map(({ url }) => url)));
+  if (unfollowed?.reason === 'loop') return failureAt(call, redirectLoop(sent.map(({ url }) => shownRedirect(cluster, answer, url))));
+  if (unfollowed?.reason === 'cluster-name') return failureAt(call, redirectToClusterName(shownRedirect(cluster, answer, unfollowed.url)));
   if (sent.length > 1 && call.loss?.type === 'noPort') {
     const route = sent.at(-2)?.record.first.request.choice?.route;
-    return failureAt(call, redirectToClosedPort(last.url, parseUrl(last.url)?.port ?? 0, route?.kind));
+    const [url, port = 0] = [shownRedirect(cluster, answer, last.url), parseUrl(last.url)?.port];
+    const isPortHidden = last.url.includes(`:${port}`) && !url.includes(`:${port}`);
+    return failureAt(call, redirectToClosedPort(url, isPortHidden ? HIDDEN : String(port), route?.kind));
   }
   return failureOf(cluster, call, cluster.whySource(call.startUs));
 }
@@ -145,24 +179,36 @@ export function droppingPolicies({ parts }: Cluster, { loss }: LoggedRequest): r
   return [`no ${loss.side} rule of ${loss.policies.join(' or ')} lets it reach port ${loss.port} of ${target}`];
 }
 
-function certaintyOf(probe: Sender, grade: Grade, { cause, call }: RequestFailure, model: Application): Failure['certainty'] {
+function isOfGuess(probe: CallProbe, { cause, call }: RequestFailure, model: Application): boolean {
+  if (probe.login !== undefined && call.fault !== undefined) return probe.login.evidence === 'guessed';
+  return cause.type === 'unknown' || restsOnInventedContent(objectIn(model, probe), model);
+}
+
+function objectIn({ around }: Application, { object }: Sender): KubeObject {
+  return around.named({ kind: kindKeyOf(object), ...object.metadata })[0] ?? object;
+}
+
+function restsOnInventedContent(object: KubeObject, model: Application): boolean {
+  const involved = [object, ...controllerWorkloads(object, model.around)].flatMap((each) => objectsBehind(each, model));
+  return involved.some(({ metadata }) => metadata.annotations?.[INVENTED] !== undefined);
+}
+
+function isProven(probe: Sender, grade: Grade, { cause, call }: RequestFailure, model: Application): boolean {
   const { type } = cause;
-  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined)
-    return certaintyOfLogin(probe.login, call.fault, model);
-  const [object = probe.object] = model.around.named({ kind: kindKeyOf(probe.object), ...probe.object.metadata });
-  const behind = objectsBehind(object, model);
+  if (probe.type === 'call' && probe.login !== undefined && call.fault !== undefined) return isLoginProven(probe.login, call.fault, model);
+  const object = objectIn(model, probe);
   const assumptions = model.assumptionsOf(object);
-  const ofProxies = controllerWorkloads(object, model.around).flatMap((proxy) => objectsBehind(proxy, model));
-  if (type === 'unknown' || [...behind, ...ofProxies].some(({ metadata }) => metadata.annotations?.[INVENTED] !== undefined))
-    return 'unknown';
-  if (isOfRedirect(cause)) return assumptions.some(({ name }) => name === 'ignored-setting') ? 'likely' : 'proven';
-  if (probe.type === 'call' && probe.address.use === 'mention') return 'likely';
-  if (isOfGuessedController(call, object, model)) return 'likely';
-  if (type === 'policy-drop' && isSentBy(call, behind, model)) return 'proven';
+  if (type === 'unknown' || restsOnInventedContent(object, model)) return false;
+  if (isOfRedirect(cause)) return !assumptions.some(({ name }) => name === 'ignored-setting');
+  if (probe.type === 'call' && probe.address.use === 'mention') return false;
+  if (isOfGuessedController(call, object, model)) return false;
+  if (type === 'policy-drop' && isSentBy(call, objectsBehind(object, model), model)) return true;
   // The real client may know the password, or have an address that is allowed.
-  if (type === 'server-setting' && grade === 'unverified') return 'likely';
-  const dependsOnProgram = OF_PROGRAM.includes(type) && assumptions.some(({ about }) => about === 'image');
-  return dependsOnProgram || OF_SIMULATION.includes(type) ? 'likely' : 'proven';
+  if (type === 'server-setting' && grade === 'unverified') return false;
+  // The program may not read the variable that has the wrong host or port.
+  const isOfAddress = probe.type === 'call' && (type === 'missing-service-port' || type === 'no-such-name');
+  const dependsOnProgram = (isOfAddress || OF_PROGRAM.includes(type)) && assumptions.some(({ about }) => about === 'image');
+  return !dependsOnProgram && !OF_SIMULATION.includes(type);
 }
 
 /** Other controllers don't have the settings of Traefik, and nothing in the files has asked for it. */
@@ -171,13 +217,12 @@ function isOfGuessedController({ choice, fault }: LoggedRequest, entry: KubeObje
   return isOfProxy && traefikOf(entry as Ingress, around)?.isGuessed === true;
 }
 
-function certaintyOfLogin({ evidence }: ClientLogin, fault: ServerFault, { around }: Application): Failure['certainty'] {
-  if (evidence === 'guessed') return 'unknown';
+function isLoginProven({ evidence }: ClientLogin, fault: ServerFault, { around }: Application): boolean {
   // Many programs create their database, and some Redis clients ignore the error for a needless password.
-  if (evidence === 'likely' || fault.type !== 'login' || isNeedlessPassword(fault)) return 'likely';
+  if (evidence === 'likely' || fault.type !== 'login' || isNeedlessPassword(fault)) return false;
   // A Job or an init container may create a user.
   const setsUp = ({ spec }: Pod): boolean => spec.restartPolicy !== 'Always' || Boolean(spec.initContainers?.length);
-  return fault.reason === 'unknown user' && around.ofKind<Pod>('Pod').some(setsUp) ? 'likely' : 'proven';
+  return fault.reason !== 'unknown user' || !around.ofKind<Pod>('Pod').some(setsUp);
 }
 
 function isSentBy({ from }: LoggedRequest, workloads: readonly KubeObject[], { around }: Application): boolean {

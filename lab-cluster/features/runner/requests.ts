@@ -4,6 +4,7 @@ import { standInTexts } from '../../api/shared/object/stand-in.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { orderAction, type SentRequest } from '../../cluster/inputs/request-action.ts';
 import { withTarget } from '../../cluster/observe/requests/order-target.ts';
+import { CLUSTER_DOMAIN } from '../../components/network/dns.ts';
 import type { PacketOrder } from '../../components/network/packet-walk-types.ts';
 import { objectsBehind } from '../../manifests/application/links/objects-behind.ts';
 import { headerOf } from '../../unix/http/message.ts';
@@ -13,8 +14,11 @@ export interface Answer {
   /** The request, and each one that a redirect has caused. */
   readonly sent: readonly [SentRequest, ...SentRequest[]];
   readonly last: SentRequest;
-  /** Set if the last answer is a redirect that was not followed. `outside`: the cluster doesn't serve that address. */
-  readonly unfollowed?: { readonly reason: 'loop' | 'outside'; readonly url: string };
+  /**
+   * Set if the last answer is a redirect that was not followed. `outside`: the cluster doesn't serve that address. `cluster-name`: the
+   * client is outside the cluster, and only pods can use that address.
+   */
+  readonly unfollowed?: { readonly reason: 'loop' | 'outside' | 'cluster-name'; readonly url: string };
   /** Another workload could get this request, but none of its repeats went there. */
   readonly hasMissedWorkload?: true;
 }
@@ -29,7 +33,7 @@ const MAX_WAIT_US = 60_000_000;
 /** Sends all orders at once, and runs the cluster until each has its answer. */
 export function answersTo<Key>(cluster: Cluster, orders: ReadonlyMap<Key, PacketOrder>): ReadonlyMap<Key, Answer> {
   const answers = new Map<Key, Answer>();
-  for (let open = orders; open.size > 0; ) {
+  for (let open = orders; open.size > 0;) {
     const following = new Map<Key, PacketOrder>();
     const results = sendAll(cluster, open);
     for (const [key, order] of open) {
@@ -68,7 +72,8 @@ export function nextStep(cluster: Cluster, order: PacketOrder, { sent, last }: A
   const url = resolveLocation(from, location);
   const to = parseUrl(url);
   const target = to && /^https?$/.test(to.scheme) ? targetOf(cluster, order, from, to) : undefined;
-  if (to === undefined || target === undefined) return { reason: 'outside', url };
+  if (to === undefined) return { reason: 'outside', url };
+  if (target === undefined) return { reason: isDeadEnd(cluster, order, from, to) ? 'cluster-name' : 'outside', url };
   const keepsMethod = order.method === undefined || KEEPS_METHOD.has(status);
   // A form may send its visitor back to its own page.
   const isRepeated = sent.filter((each) => isSameUrl(parseUrl(each.url), to)).length > 1;
@@ -93,6 +98,19 @@ function targetOf(cluster: Cluster, order: PacketOrder, from: Url, to: Url): Pac
   const hasPort = spec?.ports?.some((each) => each.port === to.port) === true;
   // Something in front of an internal Service or a node port may serve other ports.
   return entrance !== undefined || hasPort || spec?.type === 'LoadBalancer' ? { ...object, port: to.port } : undefined;
+}
+
+/** Whether a client outside the cluster is sent to another host, which only pods can reach. */
+function isDeadEnd(cluster: Cluster, order: PacketOrder, from: Url, to: Url): boolean {
+  const isVisitor = order.fromPod === undefined && order.fromNode === undefined;
+  return isVisitor && to.host !== from.host && isClusterName(cluster, to.host);
+}
+
+/** Whether only the cluster's DNS knows the host, or it is the cluster IP of a Service. */
+function isClusterName({ parts }: Cluster, host: string): boolean {
+  if (host.endsWith('.svc') || host.endsWith(`.svc.${CLUSTER_DOMAIN}`)) return true;
+  const namesOf = ({ metadata: { name, namespace }, spec }: Service): readonly unknown[] => [name, `${name}.${namespace}`, spec.clusterIP];
+  return parts.store.listAt<Service>('services').some((service) => namesOf(service).includes(host));
 }
 
 /** A stand-in lacks the other listeners of the user's Gateway. */

@@ -26,6 +26,14 @@ export async function deletePodsOf(cluster: Cluster, api: KubeApi, workloads: re
   }
 }
 
+/** Ends a rollout that hangs: each Deployment then starts anew from its current template. */
+export async function deleteReplicaSetsOf(cluster: Cluster, api: KubeApi, deployments: readonly KubeObject[]): Promise<void> {
+  const { around } = cluster.parts.application.at();
+  const owners = new Set(deployments.map(({ metadata }) => metadata.uid));
+  for (const { metadata } of around.ofKind('ReplicaSet').filter((each) => owners.has(around.topOwner(each).metadata.uid)))
+    await api.request({ method: 'DELETE', path: `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets/${metadata.name}` });
+}
+
 /** `changed` is an edited copy of a stored workload. */
 export async function restartAs(cluster: Cluster, api: KubeApi, changed: KubeObject): Promise<void> {
   const { resourceVersion: _version, ...metadata } = changed.metadata;

@@ -11,6 +11,7 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import { NODE_STAND_INS } from '../../api/shared/object/stand-in.ts';
 import type { ObjectList } from '../../api/shared/requests/request.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
+import { isDefaultClass, type StorageClass } from '../../api/storage/storage-class/kind.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
 import { untilEstablished } from '../../clients/kubectl/apply-definitions.ts';
 import { isFailure, type KubeApi } from '../../clients/kubectl/kube-api.ts';
@@ -25,6 +26,7 @@ import { loadDownloads } from '../../components/network/downloads/load-downloads
 
 const DEVICES_PER_NODE = '1000';
 const ZONES = 3;
+const STORAGE_CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 
 /** Leaves out what the cluster has. A need that changes a manifest stays, if the change can help. */
 export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly Need[]> {
@@ -40,6 +42,7 @@ export async function missingNeeds(api: KubeApi, needs: readonly Need[]): Promis
       return (await itemsOf(api, '/apis/networking.k8s.io/v1/ingressclasses')).some(
         ({ metadata }) => metadata.annotations?.[DEFAULT_CLASS_ANNOTATION],
       );
+    if (kind === 'StorageClass' && name === '') return (await storageClassesOf(api)).some(isDefaultClass);
     const user = neededBy[0]?.object;
     if (kind === 'CustomResourceDefinition') return user !== undefined && (await mapper.find(user.apiVersion, user.kind)) !== undefined;
     const resource = first && (await mapper.find(first.apiVersion, first.kind));
@@ -69,6 +72,31 @@ export async function supplyNeeds(api: KubeApi, needs: readonly Need[], { parts 
   const errors = [...(await createAbsent(api, early)), ...(await createAbsent(api, late))];
   await equipNodes(api, missing);
   return errors;
+}
+
+/** Leaves the classes that the files ask for, so that they get the same disks as in `kubelab shell`. Files may bring any other name. */
+export async function deleteUnneededClasses(api: KubeApi, needs: readonly Need[]): Promise<void> {
+  const wanted = needs.filter(({ kind, standIn }) => kind === 'StorageClass' && standIn.isKinder !== true);
+  await deleteClasses(api, (storageClass) => !wanted.some((need) => meets(storageClass, need)));
+}
+
+/** Makes room for the stand-ins that give folders instead of disks. */
+export async function deleteReplacedClasses(api: KubeApi, needs: readonly Need[]): Promise<void> {
+  const kinder = needs.filter(({ standIn }) => standIn.isKinder);
+  if (kinder.length > 0) await deleteClasses(api, (storageClass) => kinder.some((need) => meets(storageClass, need)));
+}
+
+async function deleteClasses(api: KubeApi, isChosen: (storageClass: StorageClass) => boolean): Promise<void> {
+  for (const { metadata } of (await storageClassesOf(api)).filter(isChosen))
+    await api.request({ method: 'DELETE', path: `${STORAGE_CLASSES}/${metadata.name}` });
+}
+
+function meets(storageClass: StorageClass, { name }: Need): boolean {
+  return name === '' ? isDefaultClass(storageClass) : name === storageClass.metadata.name;
+}
+
+async function storageClassesOf(api: KubeApi): Promise<readonly StorageClass[]> {
+  return (await itemsOf(api, STORAGE_CLASSES)) as readonly StorageClass[];
 }
 
 /** The manifests of the wanted ingress controllers that the cluster does not run yet. */

@@ -4,7 +4,6 @@ import type { Pod } from '../../api/core/pod/types.ts';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { probeWaits } from '../../cluster/observe/probe-watch.ts';
 import { type ContainerRecord, containerTable, doingAt } from '../../components/node/runtime/container-table.ts';
 import { isDown, isSettled } from '../../explain/judge/settled/workload-state.ts';
 import { isMakingProgress } from '../../explain/judge/why-types.ts';
@@ -35,7 +34,6 @@ const MAX_POD_SECONDS = 600;
 const MAX_SECONDS = 3_600;
 const RECHECK_SECONDS = 30;
 const FILE_REFRESH_SECONDS = 90;
-const ATTEMPT_SECONDS = 10;
 
 /** Waits until no controller has anything left to do. */
 export function untilSettled(watched: Watched): Wait<WaitEnd> {
@@ -61,15 +59,6 @@ export function* untilFilesArrive(): Wait {
 export function* untilStarted(watched: Watched): Wait {
   yield* untilProgramsRun(watched);
   yield START_SECONDS;
-}
-
-/** Gives probes the time to fail, so that the judge can name each failure. */
-export function* untilJudged({ cluster, keys }: Watched): Wait {
-  const objects = keys.flatMap((key) => cluster.objectAt(key) ?? []);
-  yield* probeWaits(cluster, objects);
-  // A Job that has just begun its next attempt doesn't show why the earlier ones failed.
-  const isRetrying = (key: string): boolean => key.startsWith('jobs/') && cluster.why(key)?.cause?.name === 'starting';
-  if (keys.some(isRetrying)) yield ATTEMPT_SECONDS;
 }
 
 /** Waits until the condition holds, or until no pod has reached a new state for longer than the settings of the workloads explain. */

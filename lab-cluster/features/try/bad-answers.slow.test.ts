@@ -37,7 +37,7 @@ test('fails for a refused login, an unknown database and a hidden page, and pass
     db: 'works',
     right: 'works',
     single: 'works',
-    empty: 'assumed',
+    empty: 'broken',
     user: 'broken',
     password: 'broken',
     name: 'broken',

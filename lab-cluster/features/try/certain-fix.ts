@@ -1,4 +1,4 @@
-// Finds the edit that repairs a mistake of a try, if there is only one and it does no harm.
+// Finds the edit that repairs a mistake of a try or settles one of its questions, if there is only one and it does no harm.
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import { problemsOfPart } from '../../manifests/project/refused-file.ts';
 import type { ManifestPart } from '../../manifests/project/project-types.ts';
@@ -8,10 +8,14 @@ import type { LineEdit, ResultFinding } from '../../pictures/result-types.ts';
 import type { Written } from './trial.ts';
 import type { TryCause } from './try-types.ts';
 
+type Cause = Pick<TryCause, 'type' | 'name' | 'places' | 'objects'>;
+
 /** Only plain manifests get one. A line of a chart or a base may also serve other releases. */
-export function certainFix(written: Written, cause: TryCause): ResultFinding['fix'] {
+export function certainFix(written: Written, cause: Cause): ResultFinding['fix'] {
   const [place, second] = cause.places;
-  if (cause.type !== 'mistake' || place === undefined || second !== undefined) return undefined;
+  if (cause.type === 'warning' || place === undefined) return undefined;
+  // The second line of a question is the one that disagrees, but that of a mistake needs an edit of its own.
+  if (cause.type === 'mistake' && second !== undefined) return undefined;
   const { source } = written.release.parts.find(({ path }) => written.request.showPath(path) === place.file) ?? {};
   // The card shows the new lines, and those of a Secret must stay hidden.
   if (source === undefined || !('text' in source) || cause.objects[0]?.kind === 'Secret') return undefined;
@@ -27,7 +31,7 @@ function fixOfError({ request }: Written, source: ManifestPart, line: number): F
   return fix?.isCertain === true ? fix : undefined;
 }
 
-function fixOfMistake({ model, release }: Written, source: ManifestPart, cause: TryCause): Fix | undefined {
+function fixOfMistake({ model, release }: Written, source: ManifestPart, cause: Cause): Fix | undefined {
   const names = new Set(cause.objects.map(nameKey));
   const objects = model.around.objects.filter((object) => object.kind !== 'Secret' && names.has(nameKey(objectNameOf(object))));
   for (const { name, object, path, repair } of objects.flatMap((each) => model.mistakesOf(each))) {

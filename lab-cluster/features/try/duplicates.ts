@@ -8,6 +8,7 @@ import { objectNameOf } from '../../manifests/application/object-names.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
 import { isChart } from '../../manifests/project/installer.ts';
 import { isNamed, isNamespace, type ReleasePart } from '../../manifests/project/release.ts';
+import { changesSelector } from '../runner/result/copied-services.ts';
 import { defineWording, type Found } from './finding.ts';
 import { identityOf, isDelivered, type Written } from './trial.ts';
 
@@ -51,7 +52,8 @@ function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly F
   const lost = lostField(earlier.object, last.object, []);
   const stopsHelm =
     earlier.part !== last.part && isChart(last.part.source) && !isDelivered(written, last.part) && !isNamespace(last.object);
-  if (lost === undefined && !stopsHelm) return [];
+  // A Service with another selector has a question of its own.
+  if (!stopsHelm && (lost === undefined || changesSelector(earlier.object, last.object))) return [];
   const object = { ...objectNameOf(last.object), namespace: last.object.metadata.namespace || release.namespace };
   if (isAccepted({ name: NAME, object, field: [] }, { release, ignored: request.ignored })) return [];
   const [first, second] = [earlier, last].map((copy) => release.placeOfManifest(copy.part, copy.object));
@@ -59,6 +61,7 @@ function duplicateCause(written: Written, earlier: Copy, last: Copy): readonly F
   return [
     {
       type: 'warning',
+      question: stopsHelm ? 'predicted-failure' : undefined,
       name: NAME,
       ...diagnoses.definedTwice({ object, other, stopsHelm, lost }),
       places: first === undefined ? [] : [{ file: request.showPath(first.path), line: first.line }],

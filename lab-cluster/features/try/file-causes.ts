@@ -35,7 +35,7 @@ export function fileCauses(trial: Trial): readonly Found[] {
   return withRefusals(ofParts, rejections);
 }
 
-/** A Python file gets only a warning, because the program may never load it. */
+/** A Python file is only a question, because the program may never load it. */
 export function encodingCauses({ request: { project, showPath }, model }: Written): readonly Found[] {
   const containers = model.around.objects.flatMap((object) => workloadOf(object)?.containers ?? []);
   const images = new Set(containers.flatMap(({ container }) => imageOf(container, model.around).traits?.project ?? []));
@@ -44,7 +44,7 @@ export function encodingCauses({ request: { project, showPath }, model }: Writte
       const isDockerfile = path === dockerfile;
       const [type, name] = isDockerfile ? (['mistake', 'broken'] as const) : (['warning', 'doubtful'] as const);
       const places = [{ file: showPath(`${project.root}/${path}`), line: 1 }];
-      return { type, name, identity: path, ...diagnoses.utf16({ isDockerfile }), places, objects: [] };
+      return { type, question: 'predicted-failure', name, identity: path, ...diagnoses.utf16({ isDockerfile }), places, objects: [] };
     }),
   );
 }

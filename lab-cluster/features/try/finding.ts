@@ -10,6 +10,12 @@ export interface Found extends Omit<TryCause, keyof Words> {
   readonly advice?: Derived<string> | undefined;
   /** The field on the first of its lines, if it is known. */
   readonly field?: Path | undefined;
+  /** The lines that contradict the first one. */
+  readonly otherPlaces?: Found['places'] | undefined;
+  /** The workload was started again without a command that the simulation cannot judge. */
+  readonly isCodeSkipped?: true;
+  /** The user has answered it with `--ignore` or a comment. */
+  readonly isAccepted?: boolean;
   /** A database has refused a login. */
   readonly isLogin?: boolean;
   /** The title of the first repair that the editor offers. */
@@ -25,9 +31,17 @@ export function defineWording<T extends Wording<Words>>(wording: T): Causes<Word
   return causesOf<Words, T>(wording);
 }
 
-export function reportedCause({ type, name, text, advice, places, objects, madeUp }: Found): TryCause {
+export function questionOf({ type, question }: Found): Found['question'] {
+  if (type === 'mistake') return undefined;
+  return type === 'limit' ? (question ?? 'unclear-failure') : question;
+}
+
+export function reportedCause(found: Found): TryCause {
+  const { type, name, text, advice, places, objects, madeUp } = found;
+  const question = questionOf(found);
   return {
     type,
+    ...(question && { question }),
     name,
     text: wordsOf(text),
     advice: advice === undefined ? '' : wordsOf(advice),

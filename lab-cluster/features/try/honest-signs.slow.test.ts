@@ -5,7 +5,7 @@ import { flowIngress, flowManifest as manifest, flowService, flowWorkload as wor
 import { screenLines } from './screen.ts';
 import { triedFiles } from './testing.ts';
 
-test('ticks a workload in a supplied Namespace, but no CronJob that has not run and no program of the project', async () => {
+test('ticks a workload in a supplied Namespace, but no suspended CronJob and no program of the project', async () => {
   const pod = '{ restartPolicy: Never, containers: [{ name: main, image: busybox, command: ["false"] }] }';
   const report = await triedFiles({
     Dockerfile: ['FROM node:22\nCOPY . .\nRUN npm install\nCMD ["node", "server.js"]'],
@@ -14,7 +14,11 @@ test('ticks a workload in a supplied Namespace, but no CronJob that has not run 
     'app.yaml': [
       workload('web, namespace: shop'),
       workload('api', { image: 'acme/api:1' }),
-      manifest('CronJob', 'report', `spec: { schedule: "0 3 * * *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`),
+      manifest(
+        'CronJob',
+        'report',
+        `spec: { suspend: true, schedule: "0 3 * * *", jobTemplate: { spec: { template: { spec: ${pod} } } } }`,
+      ),
     ],
   });
   expect(report.workloads.map(({ result, state }) => `${result} ${state}`)).toEqual([
@@ -22,10 +26,9 @@ test('ticks a workload in a supplied Namespace, but no CronJob that has not run 
     'assumed 1/1 ready',
     'assumed not run',
   ]);
-  expect(screenLines(report, { columns: 140, showsAll: false }).map(plainLine).slice(-4, -1)).toEqual([
-    'Verified: 2 workloads came up, with simulated code for 1 image.',
-    expect.stringContaining('Not verified: CronJob report (not run), the code in 1 image, '),
-    '≈ It runs, if the assumptions hold: 2 of 3 workloads up, 1 not run.',
+  expect(screenLines(report, { columns: 140, showsAll: false }).map(plainLine).slice(-3, -1)).toEqual([
+    '≈ The wiring holds, if your cluster has what it needs: 2 of 3 workloads up, 1 not run.',
+    "kubelab didn't run the code of Deployment api and CronJob report.",
   ]);
 });
 

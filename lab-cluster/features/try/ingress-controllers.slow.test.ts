@@ -110,6 +110,15 @@ test('leaves the class of the files alone if their own ingress-nginx has another
   expect(await tried('ingressClassName: nginx', { controller })).toEqual([WORKS]);
 });
 
+test.each([
+  ['default-zip@kubernetescrd', '200 OK'],
+  ['zip', '404 Not Found'],
+])("kubelab's own Traefik answers an Ingress that names the middleware %s with %s", async (middleware, answer) => {
+  const ingress = `Ingress web ${CLASS}, annotations: {${ROUTER}.middlewares: ${middleware}}`;
+  const { requests } = await triedFiles({ 'app.yaml': [yamlOf(['Deployment web', 'Service web', ingress])] });
+  expect(requests).toMatchObject([{ answer }]);
+});
+
 test('marks an Ingress with a middleware as assumed, and does not blame its 404', async () => {
   const ingress = `Ingress web ${CLASS}, path: /shop, annotations: {${ROUTER}.middlewares: default-strip@kubernetescrd}`;
   const { requests, causes, assumptions } = await triedFiles({ 'app.yaml': [yamlOf(['Deployment web', 'Service web', ingress])] });

@@ -28,7 +28,7 @@ test('fails a chart that helm refuses, and still runs its workloads', async () =
   expect([report.outcome, ...report.workloads.map(({ state }) => state)]).toEqual(['failed', '1/1 ready', 'completed']);
 });
 
-test('warns of files that only kubectl create can install', async () => {
+test('asks about files that only kubectl create can install', async () => {
   const report = await triedFiles({
     'job.yaml': [JOB.replace('name: seed', 'generateName: seed-')],
     'map.yaml': [settings('big', 300_000)],
@@ -37,7 +37,7 @@ test('warns of files that only kubectl create can install', async () => {
     'warning job.yaml:2 Job seed- makes kubectl apply fail: it has generateName instead of a name.',
     expect.stringMatching(/^warning map.yaml:3 ConfigMap big makes kubectl apply fail.*262144 bytes/),
   ]);
-  expect(report).toMatchObject({ outcome: 'passed', workloads: [{ state: 'completed' }] });
+  expect(report).toMatchObject({ outcome: 'not-judged', workloads: [{ state: 'completed' }] });
 });
 
 test('passes the same objects where their tool accepts them', async () => {

@@ -3,12 +3,12 @@ import type { KubeObject } from '../../api/shared/object/object.ts';
 import type { Step } from '../../manifests/project/delivery/step-types.ts';
 import { withStandIns } from '../../manifests/project/needs/stand-ins.ts';
 import { isNamed } from '../../manifests/project/release.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { TrialRun } from '../runner/trial-run.ts';
 import { keepingFailedPods, withSubstitutes } from '../runner/substitutes.ts';
 import { takenName, toolRefusal } from './refusals.ts';
 import { isDelivered, type Trial } from './trial.ts';
 
-export async function install(trial: Trial, runner: Runner): Promise<void> {
+export async function install(trial: Trial, runner: TrialRun): Promise<void> {
   const { release, needs } = trial;
   const supplied = withStandIns(needs, release.namespace);
   const adapt = (manifest: KubeObject): unknown => supplied(withSubstitutes([manifest])[0]);
@@ -20,7 +20,7 @@ export async function install(trial: Trial, runner: Runner): Promise<void> {
 /** An object that only its tool refuses is reported, and then created, so that it is still tried. */
 async function createAnyway(
   trial: Trial,
-  runner: Runner,
+  runner: TrialRun,
   step: Extract<Step, { type: 'rejected' }>,
   adapt: (manifest: KubeObject) => unknown,
 ): Promise<void> {

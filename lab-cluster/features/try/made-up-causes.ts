@@ -25,6 +25,7 @@ export function withoutMadeUpFailures(written: Written, causes: readonly Found[]
     const objects = same.flatMap((each) => each.cause.objects);
     return {
       type: 'limit',
+      question: 'made-up-value',
       name: 'outside-simulation',
       ...diagnoses.madeUp({ value, objects }),
       places: cause.places,

@@ -38,11 +38,20 @@ function placeNeeds(workload: Workload): readonly Need[] {
   ];
 }
 
-/** The nodes get a built image under any name, even a mistyped one. A placeholder is assumed anyway. */
+/** The nodes get a built image under any name, even a mistyped one or one that no registry can have. */
 function builtImageNeeds(workload: Workload, exact: ReadonlySet<string>, around: Surroundings): readonly Need[] {
-  return workload.containers.flatMap(({ container, path }) => {
+  return workload.containers.flatMap(({ container, path }): readonly Need[] => {
     const { image = '' } = container;
     const runs = imageOf(container, around).traits?.project?.runs;
-    return (runs === 'server' || runs === 'command') && !exact.has(image) ? [needOf('image', image, workload, [...path, 'image'])] : [];
+    const field = [...path, 'image'];
+    // A placeholder is assumed anyway.
+    if ((runs === 'server' || runs === 'command') && !exact.has(image)) return [needOf('image', image, workload, field)];
+    if (runs === undefined || !isLocalImage(image)) return [];
+    return [{ kind: 'image', name: image, neededBy: [{ object: workload.object, path: field }], standIn: {} }];
   });
+}
+
+/** A name without an owner, such as `notes-api:1`, belongs to Docker Hub's official images, so the user cannot push it. */
+export function isLocalImage(image: string): boolean {
+  return !image.includes('/');
 }

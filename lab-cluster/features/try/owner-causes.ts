@@ -22,6 +22,6 @@ export function ownerCauses({ request: { project, ignored, showPath } }: Written
     .map((mistake) => {
       const { name, object, place } = mistake;
       const places = [{ file: showPath(place.path), line: lineAt(fileText(project.files, place), place.start) }];
-      return { type: 'warning', name, ...diagnoses.ofOwner({ mistake }), places, objects: [object] };
+      return { type: 'warning', question: 'predicted-failure', name, ...diagnoses.ofOwner({ mistake }), places, objects: [object] };
     });
 }

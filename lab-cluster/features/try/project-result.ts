@@ -8,24 +8,31 @@ import { nameKey, objectNameOf, titleOf } from '../../manifests/application/obje
 import { type PlacedContainer, type Workload, workloadOf } from '../../manifests/application/workload.ts';
 import { relativePath } from '../../manifests/sources/places.ts';
 import type { ProjectResult, ResultAddress, ResultFinding, ResultPlace } from '../../pictures/result-types.ts';
+import type { Finding, Question } from '../runner/result/ledger.ts';
 import { certainFix } from './certain-fix.ts';
 import { needRows } from './need-rows.ts';
 import { assumedTexts, countUp } from './screen.ts';
 import type { Written } from './trial.ts';
-import type { TryCause, TryReport } from './try-types.ts';
+import type { TryReport } from './try-types.ts';
 
-const ORDER: readonly TryCause['type'][] = ['mistake', 'limit', 'warning'];
+type Listed = Omit<Finding, 'id'> & Pick<Question, 'need'> & Pick<ResultFinding, 'type'>;
+
 /** Each costs a validation of its file. */
 const MAX_FIXES = 10;
 
 /** The places of `report` must have absolute paths. */
 export function projectResult(report: TryReport, written: Written): ProjectResult {
-  const causes = ORDER.flatMap((wanted) => report.causes.filter(({ type }) => type === wanted));
+  const causes: readonly Listed[] = [
+    ...report.causes.filter(({ type }) => type === 'mistake'),
+    ...report.questions.map((question) => ({ ...question, type: 'limit' }) as const),
+    ...report.causes.filter(({ type, question }) => type === 'warning' && question === undefined),
+  ];
   const pages = rankedEntrances(written.model).filter(({ serves }) => serves === 'page');
   // If visitors can come from outside, the Services inside the cluster are not meant for them.
   const outer = pages.filter(({ object }) => typeOf(object) !== 'ClusterIP');
   return {
     outcome: report.outcome,
+    title: report.title,
     workloads: {
       up: countUp(report),
       all: report.workloads.length,
@@ -41,14 +48,15 @@ export function projectResult(report: TryReport, written: Written): ProjectResul
   };
 }
 
-function findingOf(cause: TryCause, written: Written, mayFix: boolean): ResultFinding {
+function findingOf(cause: Listed, written: Written, mayFix: boolean): ResultFinding {
   const { type, name, text, advice, objects } = cause;
   const { root, files } = written.request.project;
   const places = cause.places.map(({ file: path, line }): ResultPlace => {
     const own = files.text(path)?.split('\n', line).at(-1)?.trimEnd() ?? '';
     return { path, file: relativePath(root, path), line, columns: [own.length - own.trimStart().length, own.length] };
   });
-  return { type, name, text, advice, places, objects, fix: mayFix ? certainFix(written, cause) : undefined };
+  const fix = mayFix ? certainFix(written, cause) : undefined;
+  return { type, name, text, advice, places, objects, fix, ...(cause.need !== undefined && { need: { key: cause.need, root } }) };
 }
 
 function assumedImages({ model }: Written): readonly string[] {

@@ -59,6 +59,7 @@ function foreignObject(written: Written, object: KubeObject): readonly Found[] {
   const isNamespace = object.kind === 'Namespace';
   return rejection(written, [], {
     type: isNamespace ? 'warning' : 'mistake',
+    question: 'predicted-failure',
     ...diagnoses.foreignObject({ object, isNamespace }),
     places: linesOfField(written, object, []),
     objects: [objectNameOf(object)],
@@ -79,6 +80,7 @@ export function toolRefusal(
   const isHelm = isChart(source);
   return rejection(written, field, {
     type: 'warning',
+    question: 'predicted-failure',
     ...diagnoses.refusedByTool({ kind, metadata, isHelm, message }),
     places: place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }],
     objects: [objectNameOf(object.stored)],

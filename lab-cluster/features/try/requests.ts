@@ -15,11 +15,20 @@ import { objectsBehind } from '../../manifests/application/links/objects-behind.
 import { hasFinding, type Why } from '../../explain/judge/why-types.ts';
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import { parseUrl } from '../../unix/http/url.ts';
-import { answerText, type Failure, failureIn, gradeOf, isFailure, requestOf, unexpectedBackend } from '../runner/answers.ts';
+import {
+  answerText,
+  countedFailure,
+  type Failure,
+  failureIn,
+  gradeOf,
+  lacksRewrite,
+  requestOf,
+  unexpectedBackend,
+} from '../runner/answers.ts';
 import { ask } from '../runner/ask.ts';
 import { type EntranceProbe, answersItself, mainProbes, type Probe } from '../runner/probes.ts';
 import type { Answer as Reply } from '../runner/requests.ts';
-import { ABOUT_REQUESTS, defineWording, type Found } from './finding.ts';
+import { ABOUT_REQUESTS, defineWording, type Found, questionOf } from './finding.ts';
 import { withoutMadeUpFailures } from './made-up-causes.ts';
 import { linesOfField, linesOfName, type Trial } from './trial.ts';
 import type { RequestResult } from './try-types.ts';
@@ -87,19 +96,25 @@ function judge(asked: Asked, causes: Found[]): RequestResult['result'] {
   const backend = unexpectedBackend(probe, reply);
   if (backend !== undefined) return judgeOtherRule(asked, backend, causes);
   if (grade === 'good') return why.verdict === 'works' && !hasFinding(why) && !reply.hasMissedWorkload ? 'works' : 'assumed';
-  const [revealed] = withoutMadeUpFailures(trial, [badAnswer(trial, requestOf(reply)) ?? []].flat());
+  const counted = countedFailure(trial.cluster, probe, reply);
+  const [revealed] = withoutMadeUpFailures(trial, [badAnswer(trial, requestOf(reply), counted) ?? []].flat());
   if (revealed !== undefined && !causes.some((each) => isSameProblem(each, revealed))) causes.push(revealed);
   if (revealed?.type === 'mistake') return 'broken';
-  const failure = failureIn(trial.cluster, probe, reply);
-  // Only the real program knows its paths and users, unless the Ingress has asked for a rewrite that its controller ignores.
-  const lacksRewrite = failure?.cause.type === 'path-not-rewritten' && failure.cause.blames === 'application';
-  if (failure === undefined || (grade === 'unverified' && !hasFinding(why) && !lacksRewrite)) return 'assumed';
-  const isMistake = failure.certainty === 'proven' && (grade === 'failed' || lacksRewrite);
+  const failure = counted ?? (hasFinding(why) ? failureIn(trial.cluster, probe, reply) : undefined);
+  if (failure === undefined) return 'assumed';
   const related = isOfRedirect(failure.cause) ? [] : causesOnItsWay(asked, causes);
   if (related.some(({ type }) => type === 'mistake')) return 'broken';
-  if (related.length > 0 && !(lacksRewrite && isMistake)) return 'not-judged';
-  const name = lacksRewrite ? 'ingress-annotation-of-nginx' : 'broken';
-  const kind = isMistake ? { type: typeOf(trial, probe.object), name } : ({ type: 'limit', name: 'outside-simulation' } as const);
+  const isProven = failure.certainty === 'proven';
+  const isMistake = isProven && (lacksRewrite(failure) || (grade === 'failed' && related.length === 0));
+  // What the user has accepted about one Service says nothing about the other rules of an Ingress.
+  const service = probe.object.kind === 'Service' ? probe.object.metadata.name : probe.entrance.detail;
+  const isAnswered = ({ isAccepted, objects: [first] }: Found): boolean =>
+    isAccepted === true && first?.kind === 'Service' && first.name === service;
+  const isExplained = related.some((cause) => questionOf(cause) !== undefined || cause.name === 'broken' || isAnswered(cause));
+  if (isExplained && !isMistake) return 'not-judged';
+  const name = lacksRewrite(failure) ? 'ingress-annotation-of-nginx' : 'broken';
+  const weight = weightOf(trial, probe.object.metadata.name, isMistake ? 'proven' : 'unproven');
+  const kind = weight.question === undefined ? { ...weight, name } : ({ type: 'limit', name: 'outside-simulation' } as const);
   causes.push({ ...kind, ...diagnoses.requestFailed({ url, reply, failure }), ...placed(trial, probe, failure) });
   return kind.type === 'mistake' ? 'broken' : 'not-judged';
 }
@@ -115,7 +130,9 @@ function judgeOtherRule(asked: Asked, backend: string, causes: Found[]): Request
   if (related.length > 0 || winner === undefined || classNameOf(winner) !== classNameOf(ingress)) return 'assumed';
   const rule = servingController(ingress, trial.cluster.parts.application.at().around)?.precedence;
   const where = { places: linesOfField(trial, ingress, ['spec', 'rules']).slice(0, 1), objects: [objectNameOf(ingress)] };
-  causes.push({ type: 'warning', name: 'ingress-rule-ignored', ...diagnoses.otherRule({ url, probe, backend, rule }), ...where });
+  const name = 'ingress-rule-ignored';
+  const question = isIgnored(name, ingress.metadata.name, trial.request.ignored) ? undefined : 'disagreement';
+  causes.push({ type: 'warning', question, name, ...diagnoses.otherRule({ url, probe, backend, rule }), ...where });
   return 'assumed';
 }
 
@@ -131,11 +148,10 @@ function causesOnItsWay({ trial, answers, probe: { object } }: Asked, causes: re
 }
 
 function refusedLogin(trial: Trial, probe: Probe, reply: Reply, causes: readonly Found[]): readonly Found[] {
-  const failure = isFailure(probe, reply) ? failureIn(trial.cluster, probe, reply) : undefined;
-  if (failure === undefined || failure.certainty === 'unknown') return [];
-  const type = failure.certainty === 'proven' ? typeOf(trial, probe.object) : 'warning';
+  const failure = countedFailure(trial.cluster, probe, reply);
+  if (failure === undefined) return [];
   const found: Found = {
-    type,
+    ...weightOf(trial, probe.object.metadata.name, failure.certainty),
     name: 'broken',
     ...diagnoses.loginFailed({ client: probe.object, failure }),
     ...placed(trial, probe, failure),
@@ -147,17 +163,18 @@ function refusedLogin(trial: Trial, probe: Probe, reply: Reply, causes: readonly
 }
 
 /** The problem of a pod on the request's way that only this request has revealed, such as a refused login. */
-function badAnswer(trial: Trial, sent: LoggedRequest | undefined): Found | undefined {
+function badAnswer(trial: Trial, sent: LoggedRequest | undefined, failure: Failure | undefined): Found | undefined {
   if (sent === undefined) return undefined;
-  const { cluster, request } = trial;
+  const { cluster } = trial;
   const why = cluster.why(`pods/${sent.pod}`);
   const cause = ANSWER_CAUSES.find((name) => name === why?.cause?.name);
-  if (why?.place === undefined || cause === undefined) return badAnswer(trial, sent.calls?.at(-1));
+  if (why?.place === undefined || cause === undefined) return badAnswer(trial, sent.calls?.at(-1), failure);
   const { kind, namespace, name } = why.place.object;
   const workload = { kind, namespace, name };
   const own = cluster.why(`${kind.toLowerCase()}s/${namespace}/${name}`);
+  const ofAnswer = cause === 'empty-volume' ? failure?.certainty : failure && 'unproven';
   return {
-    type: why.verdict === 'broken' && !isIgnored('broken', name, request.ignored) ? 'mistake' : 'warning',
+    ...weightOf(trial, name, why.verdict === 'broken' ? 'proven' : ofAnswer),
     name: 'broken',
     ...diagnoses.badAnswer({ why: own?.cause?.name === cause ? own : why }),
     places: linesOfName(trial, workload, why.place.path),
@@ -172,8 +189,10 @@ function isSameProblem(known: Found, { type, objects }: Found): boolean {
   return type === 'mistake' && known.type === type && known.objects.some((each) => names.includes(nameKey(each)));
 }
 
-function typeOf({ request }: Trial, { metadata }: KubeObject): Found['type'] {
-  return isIgnored('broken', metadata.name, request.ignored) ? 'warning' : 'mistake';
+/** Without a certainty, nothing has failed. */
+function weightOf({ request }: Trial, objectName: string, certainty: Failure['certainty'] | undefined): Pick<Found, 'type' | 'question'> {
+  if (certainty === undefined || isIgnored('broken', objectName, request.ignored)) return { type: 'warning' };
+  return certainty === 'proven' ? { type: 'mistake' } : { type: 'warning', question: 'unclear-failure' };
 }
 
 function placed(trial: Trial, { object }: Probe, { place }: Failure): Pick<Found, 'places' | 'objects'> {

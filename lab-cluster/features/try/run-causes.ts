@@ -1,22 +1,20 @@
 // Gives the rulings of the judge their lines and their names in the report, and applies what the user has chosen to ignore.
 import type { KubeObject } from '../../api/shared/object/object.ts';
-import { standInTexts } from '../../api/shared/object/stand-in.ts';
-import { absentServicesOf, noServiceClause } from '../../manifests/application/links/address-link.ts';
 import { isIgnored } from '../../base/causes/ignored.ts';
 import { sharedCauseKey } from '../../manifests/application/cause-key.ts';
 import type { Mistake } from '../../manifests/application/model-types.ts';
-import { kindKeyOf } from '../../manifests/application/surroundings.ts';
 import { workloadOf } from '../../manifests/application/workload.ts';
 import { isAccepted } from '../../manifests/project/accepted.ts';
-import { doubtText } from '../../manifests/project/needs/need-text.ts';
-import type { Need } from '../../manifests/project/needs/need-types.ts';
 import { mayHaveMore } from '../../manifests/project/needs/survey.ts';
+import type { Project } from '../../manifests/project/project-types.ts';
 import { releaseNameOf } from '../../manifests/sources/source-of.ts';
 import { rootCauses } from '../../cluster/observe/root-causes.ts';
+import { disagreementIn } from '../../explain/judge/cause.ts';
 import { causeKeyOf, type Ruled, type Ruling } from '../../explain/judge/settled/ruling.ts';
 import { adviceForFiles, type Why } from '../../explain/judge/why-types.ts';
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import { ruledOn } from '../runner/answers.ts';
+import { adviceAbout, otherPlaceOf, questionTypeOf } from '../runner/result/file-question.ts';
 import { consequencesOf } from './consequences.ts';
 import { defineWording, type Found } from './finding.ts';
 import { linesOfField, linesOfName, type Trial, type Written } from './trial.ts';
@@ -30,6 +28,7 @@ const TYPES: Readonly<Record<Ruling['state'], Found['type']>> = {
   uncertain: 'limit',
   broken: 'mistake',
 };
+const UNNAMED = ['broken', 'rejected', 'outside-simulation'];
 /** Each costs a model of all files. */
 const MAX_TRIED_REPAIRS = 10;
 
@@ -44,20 +43,12 @@ const diagnoses = defineWording({
   repairable: ({ why }: { why: Why }) => ({ advice: adviceForFiles(why) }),
   predicted: ({ object, isSure, mistake }: { object: KubeObject; isSure: boolean; mistake: Mistake }) => {
     const effect = isSure || mistake.outcome === 'can-hang' ? mistake.state : 'may fail';
-    return { text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`, advice: mistake.repair.text };
+    return { text: `${object.kind} ${object.metadata.name} ${effect}: ${mistake.because}.`, advice: adviceAbout(mistake) };
   },
-  hostInSecret: ({ object, clause }: { object: KubeObject; clause: string }) => ({
-    text: `${object.kind} ${object.metadata.name} may fail: ${clause}.`,
-    advice: 'Correct the host in the Secret, unless your cluster has that Service',
-  }),
-  doubtfulService: ({ object, need }: { object: KubeObject; need: Need }) => ({
-    text: `${object.kind} ${object.metadata.name} may fail: ${doubtText(need)}.`,
-    advice: 'Correct the name, unless your cluster has that Service',
-  }),
 });
 
 export function answersOf(trial: Trial): readonly Ruled[] {
-  const files = { model: trial.model, isWhole: trial.request.project.applications.every(({ leftOut }) => !mayHaveMore(leftOut)) };
+  const files = { model: trial.model, isWhole: isWhole(trial.request.project) };
   return [...trial.applied.keys()].flatMap((key) => ruledOn(trial.cluster, key, files) ?? []);
 }
 
@@ -82,7 +73,7 @@ export function runCauses(trial: Trial, answers: readonly Ruled[], earlier: read
     .filter((mistake) => !keysOf(mistake).some((key) => shown.has(key)) && !isSwitchedOff(trial, mistake))
     .toSorted((a, b) => Number(a.outcome === 'can-hang') - Number(b.outcome === 'can-hang'))
     .map((mistake) => predictedCause(trial, mistake, broken));
-  return withPredictions([...causes, ...recoveries(trial, answers), ...doubtfulNeeds(trial), ...hostsInSecrets(trial)], predicted);
+  return withPredictions([...causes, ...recoveries(trial, answers)], predicted);
 }
 
 function keysOf(mistake: Mistake): readonly string[] {
@@ -112,8 +103,17 @@ function withPredictions(causes: readonly Found[], predicted: readonly Found[]):
   const spotOf = ({ places, objects }: Found): string => JSON.stringify([places[0], objects[0]]);
   const rest = new Set(predicted);
   const named = causes.map((cause) => {
-    const same = /^(?:broken|rejected)$/.test(cause.name) ? predicted.find((other) => spotOf(other) === spotOf(cause)) : undefined;
-    return same !== undefined && rest.delete(same) ? { ...cause, name: same.name, advice: same.advice } : cause;
+    const same = UNNAMED.includes(cause.name)
+      ? predicted.find((other) => other.question !== undefined && spotOf(other) === spotOf(cause))
+      : undefined;
+    return same !== undefined && rest.delete(same)
+      ? {
+          ...cause,
+          name: same.name,
+          advice: cause.question === 'disagreement' ? cause.advice : same.advice,
+          otherPlaces: cause.otherPlaces ?? same.otherPlaces,
+        }
+      : cause;
   });
   return [...named, ...rest];
 }
@@ -149,11 +149,37 @@ function causeOf(trial: Trial, answer: Ruled): Omit<Found, 'objects'> {
     return { ...limit, identity: why.cause.name, ...diagnoses.longGuessedName({ object }) };
   }
   const { text } = diagnoses.observed({ why, object });
-  const type = state !== 'unfinished' && isTolerated(trial, answer) ? 'warning' : TYPES[state];
+  const isIgnoredByUser = state !== 'unfinished' && isTolerated(trial, answer);
+  const type = isIgnoredByUser ? 'warning' : TYPES[state];
+  const question = isIgnoredByUser ? undefined : questionAbout(trial, answer);
   const identity = causeKeyOf(answer);
-  return type === 'limit'
-    ? { ...limit, text, identity }
-    : { type, name: mistake?.name ?? 'broken', text, identity, ...diagnoses.repairable({ why }), places, field: place?.path };
+  const disagreement = disagreementIn(why.cause);
+  if (disagreement !== undefined) {
+    const { declared } = disagreement;
+    const otherPlaces = declared && linesOfName(trial, declared.object, declared.path);
+    const name = mistake?.name ?? limit.name;
+    return { ...limit, type, question, isAccepted: isIgnoredByUser, name, text, identity, otherPlaces, ...diagnoses.repairable({ why }) };
+  }
+  if (type === 'limit' && mistake === undefined) return { ...limit, question, text, identity };
+  const otherPlaces = mistake && otherLines(trial, mistake);
+  return { ...limit, type, question, name: mistake?.name ?? 'broken', text, identity, otherPlaces, ...diagnoses.repairable({ why }) };
+}
+
+function questionAbout({ request }: Written, { why, ruling: { state, mistake } }: Ruled): Found['question'] {
+  if (disagreementIn(why.cause) !== undefined) return 'disagreement';
+  if (state === 'unfinished') return 'pending';
+  if (state === 'uncertain') return mistake && questionTypeOf(mistake);
+  // A part that is left out probably has the missing object.
+  return state === 'incomplete' && isWhole(request.project) ? 'disagreement' : undefined;
+}
+
+function isWhole({ applications }: Project): boolean {
+  return applications.every(({ leftOut }) => !mayHaveMore(leftOut));
+}
+
+function otherLines({ release, request }: Written, mistake: Mistake): Found['places'] {
+  const place = otherPlaceOf(mistake, release);
+  return place === undefined ? [] : [{ file: request.showPath(place.path), line: place.line }];
 }
 
 /** Whether the name begins with that of a chart's folder, which is longer than the chart's own name. */
@@ -169,12 +195,14 @@ function isTolerated(written: Written, { object, ruling: { mistake } }: Ruled): 
   return mistake === undefined ? isIgnored('broken', object.metadata.name, written.request.ignored) : isSwitchedOff(written, mistake);
 }
 
-/** The run has the last word: what was to fail and has not is only a warning. */
+/** The run has the last word: what was to fail and has not is only a question. */
 function predictedCause(written: Written, mistake: Mistake, broken: ReadonlySet<string>): Found {
   const { name, outcome, object, path } = mistake;
   const isSure = outcome === 'fails' && broken.has(nameKey(objectNameOf(object)));
   return {
     type: isSure ? 'mistake' : 'warning',
+    question: questionTypeOf(mistake),
+    otherPlaces: otherLines(written, mistake),
     name,
     identity: sharedCauseKey(mistake),
     ...diagnoses.predicted({ object, isSure, mistake }),
@@ -182,42 +210,4 @@ function predictedCause(written: Written, mistake: Mistake, broken: ReadonlySet<
     places: linesOfField(written, object, path),
     objects: [objectNameOf(object)],
   };
-}
-
-function doubtfulNeeds(written: Written): readonly Found[] {
-  const name = 'missing-service';
-  return written.needs.flatMap((need) =>
-    (need.doubt === undefined ? [] : need.neededBy)
-      .filter((use) => !isSwitchedOff(written, { ...use, name }))
-      .map(
-        ({ object, path }): Found => ({
-          type: 'warning',
-          name,
-          identity: nameKey(need),
-          ...diagnoses.doubtfulService({ object, need }),
-          field: path,
-          places: linesOfField(written, object, path),
-          objects: [objectNameOf(object)],
-        }),
-      ),
-  );
-}
-
-/** A host in a Secret cannot be named as a need, and gets no stand-in. An operator names its Services after its custom object. */
-function hostsInSecrets(written: Written): readonly Found[] {
-  const { around } = written.model;
-  const custom = around.objects.filter((object) => kindKeyOf(object) !== object.kind).map(({ metadata }) => `${metadata.name}-`);
-  const workloads = around.objects.flatMap((object) => workloadOf(object) ?? []);
-  return workloads.flatMap((workload) =>
-    absentServicesOf(workload, around).flatMap(({ address, wants }): readonly Found[] => {
-      const { object } = workload;
-      const { isSecret, source, path } = address.setting;
-      const name = 'missing-service';
-      if (!isSecret || source === undefined || standInTexts(source.object).length > 0) return [];
-      if (custom.some((start) => `${wants.name}-`.startsWith(start)) || isSwitchedOff(written, { name, object, path })) return [];
-      const words = diagnoses.hostInSecret({ object, clause: noServiceClause(address, undefined) });
-      const where = { field: path, places: linesOfField(written, object, path), objects: [objectNameOf(object)] };
-      return [{ type: 'warning', name, identity: [nameKey(objectNameOf(source.object)), source.key], ...words, ...where }];
-    }),
-  );
 }

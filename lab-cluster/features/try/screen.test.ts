@@ -2,8 +2,20 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { plainLine } from '../../base/text/wrapped-rows.ts';
+import type { Question } from '../runner/result/ledger.ts';
+import { resultOf } from '../runner/result/result.ts';
 import { screenLines } from './screen.ts';
 import type { Result, TryReport } from './try-types.ts';
+
+const nothingToRun: Question = {
+  type: 'pending',
+  id: 'pending workloads',
+  name: 'outside-simulation',
+  text: 'The files have no workload, so there was nothing to run.',
+  advice: '',
+  places: [],
+  objects: [],
+};
 
 function reportOf(count: number): TryReport {
   const names = Array.from({ length: count }, (_, index) => `app-${index}`);
@@ -12,7 +24,9 @@ function reportOf(count: number): TryReport {
   const places = names.map((name) => ({ file: `${name}.yaml`, line: 7 }));
   const definition = { kind: 'CustomResourceDefinition', name: 'issuers.cert-manager.io', text: '', neededBy: [] };
   return {
-    outcome: count === 0 ? 'not-judged' : count === 1 ? 'passed' : 'failed',
+    ...resultOf({ failures: names.slice(1), ledger: count === 0 ? [nothingToRun] : [] }),
+    questions: count === 0 ? [nothingToRun] : [],
+    root: '.',
     applications: names,
     objects: count,
     workloads: objects.map((object, index) => ({ ...object, result: resultAt(index), state: '1/1 ready' })),
@@ -56,13 +70,18 @@ test('leaves nothing out with --all', () => {
 test.each<[Partial<TryReport>, string]>([
   [{}, '✓ It runs: '],
   [{ needs: reportOf(2).needs }, '✓ It runs, if your cluster has what it needs: '],
-  [{ storedKinds: ['Kafka'] }, '≈ It runs, if the assumptions hold: '],
-  [{ workloads: reportOf(4).workloads.slice(3), leftOut: ['An example.'] }, '≈ It runs here, if the assumptions hold: '],
-  [{ notRun: reportOf(1).workloads }, '≈ No mistake found, but nothing has run: 0 of 1 workload up, 1 not run.'],
+  [{ title: 'The wiring holds', caveat: 'No code ran.' }, '≈ The wiring holds: 1 of 1 workload up.\nNo code ran.'],
+  [{ notRun: reportOf(1).workloads }, ': 0 of 1 workload up, 1 not run.'],
 ])('the conclusion keeps its condition (%#)', (more, conclusion) => {
-  expect(
-    screenLines({ ...reportOf(1), ...more }, { columns: 80, showsAll: false })
-      .map(plainLine)
-      .at(-2),
-  ).toContain(conclusion);
+  expect(textOf({ ...reportOf(1), ...more })).toContain(conclusion);
 });
+
+test('the command that answers a question names the repository, and quotes it for the shell', () => {
+  const question: Question = { ...nothingToRun, type: 'stand-in', need: 'Secret/shop/db' };
+  const text = textOf({ ...reportOf(1), root: 'my $HOME', questions: [question] });
+  expect(text).toContain("To confirm it, run: kubelab confirm Secret/shop/db '--in=my $HOME'");
+});
+
+function textOf(report: TryReport): string {
+  return screenLines(report, { columns: 80, showsAll: false }).map(plainLine).join('\n');
+}

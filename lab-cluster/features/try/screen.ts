@@ -1,6 +1,8 @@
 // Lays the report of a try out as one screen. The sections give up their last items until all fit.
 import { counted, listed } from '../../base/text/phrases.ts';
 import { grouped } from '../../manifests/application/surroundings.ts';
+import { confirmSentence } from '../runner/result/confirm-command.ts';
+import type { Finding, Question } from '../runner/result/ledger.ts';
 import { needRows } from './need-rows.ts';
 import type { Result, TryCause, TryReport } from './try-types.ts';
 import { chosenRelease, releaseTitle } from '../../api/shared/releases/choice.ts';
@@ -45,6 +47,7 @@ const SIGNS: Readonly<Record<Result, Piece>> = {
 };
 const CAUSE_SIGNS = { mistake: SIGNS.broken, limit: SIGNS['not-judged'], warning: piece('  ! ', 'risky') };
 const INDENT = piece('    ');
+const ARROW = piece('    → ', 'good');
 
 export function screenLines(report: TryReport, { columns, showsAll }: ScreenOptions): readonly ScreenLine[] {
   const sections = sectionsOf(report, showsAll ? Infinity : Math.max(40, columns - 4)).filter(({ items }) => items.length > 0);
@@ -67,8 +70,9 @@ export function screenLines(report: TryReport, { columns, showsAll }: ScreenOpti
   }
   const scope = `Tried ${counted(report.objects, 'object')} of ${counted(report.applications.length, 'application')} on simulated ${releaseTitle(chosenRelease(report))}.`;
   const hint = piece(`${scope}${showsAll ? '' : ' --all shows everything.'}`, 'faint');
-  const scopes = scopeTexts(report, showsAll ? Infinity : columns).map((text) => ({ lead: [], body: [piece(text)] }));
-  return [...shown.flatMap(linesOf), ...scopes, { lead: [], body: [conclusion(report)] }, { lead: [], body: [hint] }];
+  const caveat = report.caveat === '' ? [] : [piece(report.caveat)];
+  const lastLines = [conclusion(report), ...caveat, hint].map((text) => ({ lead: [], body: [text] }));
+  return [...shown.flatMap(linesOf), ...lastLines];
 }
 
 function piece(text: string, tone: Tone = 'plain'): Piece {
@@ -78,7 +82,9 @@ function piece(text: string, tone: Tone = 'plain'): Piece {
 /** `width`: of a list of names. */
 function sectionsOf(report: TryReport, width: number): readonly Section[] {
   const causes = (wanted: TryCause['type']): readonly Item[] =>
-    report.causes.filter(({ type }) => type === wanted).map((cause) => causeItem(cause, width));
+    report.causes
+      .filter(({ type, question }) => type === wanted && question === undefined)
+      .map((cause) => causeItem(cause, CAUSE_SIGNS[wanted], width));
   const isSpread = new Set(report.workloads.map(({ namespace }) => namespace)).size > 1;
   const notRun = new Set(report.notRun.map(nameKey));
   const workloads = report.workloads.map(({ kind, namespace, name, result, state }) => ({
@@ -108,8 +114,8 @@ function sectionsOf(report: TryReport, width: number): readonly Section[] {
       ),
     },
     { title: 'Requests', weight: 3, items: resultItems(requests, width, 'answered') },
-    { title: 'Mistakes', weight: 8, items: causes('mistake') },
-    { title: 'Not judged', weight: 2.5, items: causes('limit') },
+    { title: 'Mistakes', weight: MAX_ROWS, items: causes('mistake') },
+    { title: 'Open questions', weight: MAX_ROWS, items: report.questions.map((question) => questionItem(question, report.root, width)) },
     { title: 'Warnings', weight: 3, items: causes('warning') },
     { title: 'Assumed', weight: 3, items: assumedTexts(report, width).map((text) => [{ lead: [SIGNS.assumed], body: [piece(text)] }]) },
     { title: 'Left out', weight: 2, items: report.leftOut.map((text) => [{ lead: [piece('  · ', 'faint')], body: [piece(text)] }]) },
@@ -172,19 +178,26 @@ function resultItems(rows: readonly ResultRow[], width: number, success: string)
   });
 }
 
-function causeItem({ type, name, text, advice, places, objects, madeUp }: TryCause, width: number): Item {
+function questionItem(question: Question, root: string, width: number): Item {
+  // The sentence of a made-up value names all objects itself.
+  const objects = question.type === 'made-up-value' ? [] : question.objects;
+  const lines = causeItem({ ...question, objects }, SIGNS['not-judged'], width);
+  return question.need === undefined ? lines : [...lines, { lead: [ARROW], body: [piece(confirmSentence([question.need], root))] }];
+}
+
+function causeItem({ name, text, advice, places, objects }: Omit<Finding, 'id'>, sign: Piece, width: number): Item {
   const where = fitted(
     places.map(({ file, line }) => `${file}:${line}`),
     width - name.length - 4,
   );
-  const others = madeUp === undefined ? objects.slice(name === 'invalid' ? 0 : 1).map(titleOf) : [];
+  const others = objects.slice(name === 'invalid' ? 0 : 1).map(titleOf);
   const bodies = [
-    ...(where === '' ? [] : [[piece(where, 'strong'), piece(type === 'limit' ? '' : `  [${name}]`, 'faint')]]),
+    ...(where === '' ? [] : [[piece(where, 'strong'), piece(name === 'outside-simulation' ? '' : `  [${name}]`, 'faint')]]),
     [piece(text)],
     ...(others.length === 0 ? [] : [[piece(`Affects ${fitted(others, width - 9)}.`, 'faint')]]),
   ];
-  const lines = bodies.map((body, index) => ({ lead: [index === 0 ? CAUSE_SIGNS[type] : INDENT], body }));
-  return advice === '' ? lines : [...lines, { lead: [piece('    → ', 'good')], body: [piece(advice)] }];
+  const lines = bodies.map((body, index) => ({ lead: [index === 0 ? sign : INDENT], body }));
+  return advice === '' ? lines : [...lines, { lead: [ARROW], body: [piece(advice)] }];
 }
 
 export function assumedTexts({ imageMatches, unknownImages, storedKinds, assumptions }: TryReport, width: number): readonly string[] {
@@ -192,7 +205,7 @@ export function assumedTexts({ imageMatches, unknownImages, storedKinds, assumpt
     names.length === 0 ? [] : [`${start}${fitted(names, width - start.length - 1)}.`];
   const images = width === Infinity ? unknownImages : [...new Set(unknownImages.map((image) => image.replace(/^.*\/|[:@][^/]*$/g, '')))];
   return [
-    ...list('Unknown images start and pass their probes: ', images),
+    ...list('Placeholders ran instead of these images: ', images),
     ...imageMatches,
     ...list('No operator ran for ', storedKinds),
     ...assumptions.map(({ text, objects }) => (objects.length === 0 ? text : `${fitted(objects.map(titleOf), width / 3)}: ${text}`)),
@@ -208,49 +221,21 @@ export function countUp({ workloads, notRun }: TryReport): number {
   return workloads.filter((workload) => isGood(workload) && !idle.has(nameKey(workload))).length;
 }
 
-/** One line for what the try has verified, and one for what it has not. */
-function scopeTexts(report: TryReport, width: number): readonly string[] {
-  const { requests, notRun, unknownImages, imageMatches, storedKinds, assumptions, needs, leftOut, causes } = report;
-  const some = (count: number, noun: string, before = '', after = ''): readonly string[] =>
-    count === 0 ? [] : [before + counted(count, noun) + after];
-  const verified = [
-    ...some(countUp(report), 'workload', '', ' came up'),
-    ...some(requests.filter(isGood).length, 'request', '', ' got an answer'),
-  ];
-  const images = unknownImages.length + imageMatches.length;
-  const [caveat = ''] = verified.length === 0 ? [] : some(images, 'image', ', with simulated code for ');
-  const open = [
-    ...(notRun.length === 1 ? notRun.map(titleOf) : some(notRun.length, 'workload')).map((what) => `${what} (not run)`),
-    ...some(images, 'image', 'the code in '),
-    ...some(needs.length, 'need', '', ' of your cluster (simulated)'),
-    ...some(storedKinds.length, 'custom kind'),
-    ...some(causes.filter(({ type }) => type === 'limit').length, 'unclear failure'),
-    ...some(assumptions.length, 'assumption'),
-    ...(leftOut.length === 0 ? [] : ['what was left out']),
-    'rollouts or outages (see kubelab test)',
-  ];
-  const start = 'Not verified: ';
-  return [`Verified: ${listed(verified) || 'nothing'}${caveat}.`, `${start}${fitted(open, width - start.length - 1)}.`];
-}
-
 function conclusion(report: TryReport): Piece {
-  const { outcome, workloads, requests, causes, leftOut, until, notRun, needs } = report;
-  const count = (wanted: TryCause['type']): number => causes.filter(({ type }) => type === wanted).length;
-  const up = countUp(report);
+  const { outcome, title, workloads, causes, questions, until, notRun, needs } = report;
+  const mistakes = causes.filter(({ type }) => type === 'mistake');
+  const warnings = causes.filter(({ type, question }) => type === 'warning' && question === undefined);
+  const some = ({ length }: readonly unknown[], noun: string): readonly string[] => (length === 0 ? [] : [counted(length, noun)]);
   const facts = [
-    ...(count('mistake') > 0 ? [counted(count('mistake'), 'mistake')] : []),
-    workloads.length === 0 ? 'no workload to run' : `${up} of ${counted(workloads.length, 'workload')} up`,
+    ...some(mistakes, 'mistake'),
+    ...some(questions, 'question'),
+    workloads.length === 0 ? 'no workload to run' : `${countUp(report)} of ${counted(workloads.length, 'workload')} up`,
     ...(notRun.length > 0 ? [`${notRun.length} not run`] : []),
-    ...(count('warning') > 0 ? [counted(count('warning'), 'warning')] : []),
+    ...some(warnings, 'warning'),
     ...(until === undefined ? [] : [`${until.condition} ${until.isMet ? 'reached' : 'not reached'}`]),
   ].join(', ');
-  if (outcome === 'failed') return piece(`✗ Failed: ${facts}.`, 'bad');
-  if (outcome === 'not-judged') return piece(`? No mistake found, but not everything could be judged: ${facts}.`, 'risky');
-  if (up === 0) return piece(`≈ No mistake found, but nothing has run: ${facts}.`, 'actor');
-  const isProven =
-    [...workloads, ...requests].every(({ result }) => result === 'works') && report.storedKinds.length + report.assumptions.length === 0;
-  const isWhole = causes.length + leftOut.length === 0;
-  const condition = isProven ? (needs.length === 0 ? '' : ', if your cluster has what it needs') : ', if the assumptions hold';
-  const text = `It runs${isWhole ? '' : ' here'}${condition}: ${facts}.`;
-  return isProven && isWhole ? piece(`✓ ${text}`, 'good') : piece(`≈ ${text}`, 'actor');
+  if (outcome === 'failed') return piece(`✗ ${title}: ${facts}.`, 'bad');
+  if (outcome === 'not-judged') return piece(`? ${title}: ${facts}.`, 'risky');
+  const text = `${title}${needs.length === 0 ? '' : ', if your cluster has what it needs'}: ${facts}.`;
+  return report.caveat === '' ? piece(`✓ ${text}`, 'good') : piece(`≈ ${text}`, 'actor');
 }

@@ -8,7 +8,7 @@ import { imageOf } from '../../manifests/application/hazards/reading/image-facts
 import { nameKey, objectNameOf } from '../../manifests/application/object-names.ts';
 import type { PlacedContainer } from '../../manifests/application/workload.ts';
 import { containerOf, OWN_COMMANDS, restartAs, withoutCommand } from '../runner/restart.ts';
-import type { Runner } from '../runner/runner.ts';
+import type { TrialRun } from '../runner/trial-run.ts';
 import { workloadsOf } from '../runner/waiting.ts';
 import { defineWording, type Found } from './finding.ts';
 import { answersOf, runCauses } from './run-causes.ts';
@@ -22,7 +22,7 @@ const diagnoses = defineWording({
 });
 
 /** Returns how many commands it has skipped. */
-export async function skipUnjudgedCommands(trial: Trial, { api }: Runner): Promise<number> {
+export async function skipUnjudgedCommands(trial: Trial, { api }: TrialRun): Promise<number> {
   const unjudged = unjudgedCommands(trial);
   for (const { object, skip, warning } of unjudged) {
     await restartAs(trial.cluster, api, withoutCommand(object, skip.container.name));
@@ -44,12 +44,14 @@ export function unjudgedCommands(
     const answer = answers.find(({ object }) => objects.map(nameKey).includes(nameKey(objectNameOf(object))));
     const skip = answer && skipFor(answer, trial);
     if (cause.type !== 'limit' || answer === undefined || skip === undefined) return [];
+    // Without its probes, a container would hide that the files disagree.
+    if (cause.question === 'disagreement' || answer.ruling.mistake !== undefined) return [];
     const { object } = answer;
     // It may wait for something that is really broken.
     if (objectsBehind(object, live).some((each) => broken.has(nameKey(objectNameOf(each))))) return [];
-    return [
-      { object, skip, warning: { ...cause, type: 'warning' as const, ...diagnoses.triedWithout({ object, skip, answer }), objects } },
-    ];
+    const words = diagnoses.triedWithout({ object, skip, answer });
+    const warning: Found = { ...cause, ...words, type: 'warning', question: undefined, isCodeSkipped: true, objects };
+    return [{ object, skip, warning }];
   });
 }
 

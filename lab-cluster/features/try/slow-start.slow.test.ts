@@ -13,7 +13,7 @@ const SLOW_INIT = 'initContainers: [{ name: setup, image: "busybox:1.36", comman
 test.each([
   ['pods that start one after another for 12 minutes', RING, 'works'],
   ['an init container that takes 200 s', [flowWorkload('web', { pod: SLOW_INIT })], 'works'],
-  ['a first probe after two hours', [flowWorkload('web', { container: probe(7200) })], 'not-judged'],
+  ['a first probe after two hours', [flowWorkload('web', { container: probe(7200) })], 'works'],
 ])('finds no mistake in %s', async (_, manifests, result) => {
   const { workloads, causes } = await triedFiles({ 'app.yaml': manifests });
   expect(causes.filter(({ type }) => type === 'mistake')).toEqual([]);

@@ -5,7 +5,7 @@ import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import { createCluster } from '../../cluster/create-cluster.ts';
 import { ClusterApi } from '../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
-import { supplyNeeds } from '../runner/supply.ts';
+import { deleteUnneededClasses, supplyNeeds } from '../runner/supply.ts';
 import type { Trial } from './trial.ts';
 import type { TryRequest } from './try-types.ts';
 
@@ -39,8 +39,7 @@ export async function clusterFor(
 
 export async function prepareCluster({ cluster, needs }: Pick<Trial, 'cluster' | 'needs'>): Promise<void> {
   const api = new ClusterApi(cluster);
-  // The user's cluster has its own classes, so each that the files use must be a listed stand-in.
-  await api.request({ method: 'DELETE', path: '/apis/storage.k8s.io/v1/storageclasses' });
+  await deleteUnneededClasses(api, needs);
   await supplyNeeds(api, needs, cluster);
   // The pods of stand-ins start before the user's quotas and Pod Security labels could stop them.
   cluster.runToIdle(60_000_000);

@@ -6,6 +6,7 @@ import { stringAt } from '../../clients/kubectl/values.ts';
 import type { Release, ReleasePart } from '../../manifests/project/release.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
 import { objectNameOf } from '../../manifests/application/object-names.ts';
+import type { Run } from '../runner/run.ts';
 import type { Found } from './finding.ts';
 import type { FileLine, Written } from './try-types.ts';
 
@@ -15,6 +16,8 @@ export interface Trial extends Written {
   readonly cluster: Cluster;
   /** The user's objects as the API server has returned them, by `plural/namespace/name`. */
   readonly applied: Map<string, KubeObject>;
+  /** It knows what was still pending at its end. */
+  readonly run: Run;
   readonly rejected: Rejection[];
   /** What the try has gone past: commands and objects that it has left out, and the refusals of helm and kubectl. */
   readonly skipped: Found[];

@@ -31,7 +31,7 @@ const job = (name: string, script: string, { container = '', pod = '', spec = ''
 const hook = (name: string, event: string): string => `${name}, annotations: { helm.sh/hook: ${event} }`;
 
 test('runs an application that expects much of its cluster, and calls none of it plainly working', async () => {
-  const data = mounting('persistentVolumeClaim: { claimName: data }', 'mountPath: /var/lib/postgresql/data');
+  const data = mounting('persistentVolumeClaim: { claimName: data }', 'mountPath: /var/lib/postgresql/data, subPath: db');
   const shared = mounting('persistentVolumeClaim: { claimName: shared }');
   const report = await triedFiles({
     'app.yaml': [
@@ -75,6 +75,7 @@ test('runs an application that expects much of its cluster, and calls none of it
         'spec: { minReplicas: 2, maxReplicas: 3, scaleTargetRef: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, name: canary } }',
       ),
     ],
+    '.kubelab/config.yaml': ['needs: { Secret/logins: true, Secret/tls: true, Service/cache: true }'],
   });
   await expectScreen(report, 'needs');
   expect(report.outcome).toBe('passed');

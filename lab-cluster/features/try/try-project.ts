@@ -1,13 +1,15 @@
 // Tries a project in a cluster of its own: supplies its needs, creates its objects, lets them settle, and reports.
+import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import { correctedNeeds } from '../../manifests/project/config/corrected-needs.ts';
 import { modelWithNeeds } from '../../manifests/project/needs/needs.ts';
 import { roomFor } from '../../manifests/project/needs/room.ts';
 import { isNamed, type Release, releaseOf } from '../../manifests/project/release.ts';
 import { ImageCatalogue } from '../../components/node/images/image-catalogue.ts';
 import type { ImageDefinition } from '../../components/node/images/image-definition.ts';
-import { Runner } from '../runner/runner.ts';
+import { TrialRun } from '../runner/trial-run.ts';
+import { findingsOf } from './findings.ts';
 import { install } from './install.ts';
-import { defaultClassNeeds, imageNeeds } from './local-needs.ts';
+import { defaultClassNeeds, imageNeeds, withKinderDisks } from '../../manifests/project/needs/local-needs.ts';
 import { metNeeds } from './met-needs.ts';
 import { stageOf } from './order.ts';
 import { chartRefusals } from './refusals.ts';
@@ -32,8 +34,8 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   const started = await clusterFor(request, { images, needs, room });
   if (typeof started === 'string') return refused(started);
   const { cluster } = started;
-  const runner = new Runner(cluster, request);
-  const trial: Trial = { request, release, model, needs, cluster, applied: runner.applied, rejected: [], skipped: [] };
+  const runner = new TrialRun(cluster, request);
+  const trial: Trial = { request, release, model, needs, cluster, applied: runner.applied, run: runner, rejected: [], skipped: [] };
   trial.skipped.push(...chartRefusals(trial, runner.installer));
   await progress('simulating what the files need');
   await prepareCluster(trial);
@@ -41,7 +43,10 @@ export async function tryProject(request: TryRequest): Promise<TryResult> {
   await runner.run({ skipCommands: () => skipUnjudgedCommands(trial, runner) });
   await progress('sending requests');
   const until = request.until && { condition: request.until.text, isMet: runner.hasMetGoal };
-  return { type: 'report', report: reportOf(trial, { room, ...(until && { until }) }), written: trial, cluster, roots: runner.api.inputs };
+  const findings = findingsOf(trial);
+  const secrets = [...model.around.ofKind('Secret'), ...cluster.parts.store.listAt('secrets')];
+  const report = withoutSecrets(reportOf(trial, findings, { room, ...(until && { until }) }), secrets, () => model.around.objects);
+  return { type: 'report', report, findings, written: trial, cluster, roots: runner.api.inputs };
 }
 
 /** The editor offers the same stand-ins. */
@@ -60,7 +65,7 @@ export function needsToTry(
     images: new ImageCatalogue(images),
   });
   const needs = [...correctedNeeds(shared, project.config.needs, release.namespace), ...defaultClassNeeds(model), ...imageNeeds(model)];
-  return { model, needs };
+  return { model, needs: withKinderDisks(needs, model) };
 }
 
 /** Of several manifests of one object, the last one counts. */

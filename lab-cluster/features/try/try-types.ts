@@ -9,7 +9,9 @@ import type { Project } from '../../manifests/project/project-types.ts';
 import type { MadeUpValue } from '../../manifests/project/values/made-up-uses.ts';
 import type { Cluster, ClusterOptions } from '../../cluster/cluster-types.ts';
 import type { Result } from '../../explain/judge/settled/results.ts';
-import type { RunOptions } from '../runner/runner.ts';
+import type { FileLine, Findings, Question } from '../runner/result/ledger.ts';
+import type { RunResult } from '../runner/result/result.ts';
+import type { RunOptions } from '../runner/trial-run.ts';
 
 export interface TryRequest extends RunOptions {
   readonly project: Project;
@@ -37,13 +39,18 @@ export type TryResult =
   | {
       readonly type: 'report';
       readonly report: TryReport;
+      /** Unlike the report, they may quote a Secret's value that a manifest repeats. */
+      readonly findings: Findings;
       readonly written: Written;
       readonly cluster: Cluster;
       readonly roots: readonly SpanId[];
     };
 
-export interface TryReport {
-  readonly outcome: 'passed' | 'failed' | 'not-judged';
+export interface TryReport extends RunResult {
+  /** The open questions. Those that a run has raised are among the causes too. */
+  readonly questions: readonly Question[];
+  /** The top of the repository, where its config belongs. */
+  readonly root: string;
   /** Such as `v1.36.3`. */
   readonly kubernetes: string;
   readonly applications: readonly string[];
@@ -69,7 +76,7 @@ export interface TryReport {
   readonly until?: { readonly condition: string; readonly isMet: boolean };
 }
 
-export type { Result };
+export type { FileLine, Result };
 
 export interface WorkloadResult extends ObjectName {
   readonly result: Result;
@@ -88,6 +95,8 @@ export interface RequestResult {
 export interface TryCause {
   /** `limit`: the simulation cannot tell whether a real cluster has the problem. */
   readonly type: 'mistake' | 'warning' | 'limit';
+  /** Set if it is an open question, as every limit is. */
+  readonly question?: Question['type'] | undefined;
   readonly name: string;
   readonly text: string;
   readonly advice: string;
@@ -96,11 +105,6 @@ export interface TryCause {
   readonly objects: readonly ObjectName[];
   /** For a limit: the objects fail only through this value, which kubelab has made up. */
   readonly madeUp?: MadeUpValue;
-}
-
-export interface FileLine {
-  readonly file: string;
-  readonly line: number;
 }
 
 export interface ReportedNeed extends ObjectName {

@@ -5,7 +5,7 @@ import { screenLines } from './screen.ts';
 import { missingNeeds, supplyNeeds } from '../runner/supply.ts';
 import { needsToTry, tryProject } from './try-project.ts';
 import { readWithDependencies } from './with-dependencies.ts';
-import { needsAlone } from './local-needs.ts';
+import { needsAlone } from '../../manifests/project/needs/local-needs.ts';
 import { projectResult } from './project-result.ts';
 import { knownRoute } from '../runner/known-route.ts';
 import { namedDatabases } from '../runner/named-databases.ts';

@@ -1,10 +1,10 @@
 // Compares the runs of a scenario: first one pair, then whether its changed run stays healthy, and last further seeds against chance.
+import { withoutSecrets } from '../../explain/judge/report-filter.ts';
 import type { RunComparison, WhatIfState } from '../../pictures/inside/what-if/what-if-types.ts';
-import { WATCH_SECONDS } from '../runner/lasting-watch.ts';
 import { comparisonOf } from './result/comparison.ts';
 import { type ReadingPair, readPair } from './result/readings.ts';
-import { finishWatch } from './run/long-watch.ts';
-import type { Steps } from './run/run.ts';
+import { finishWatch, LOOP_SECONDS } from './run/long-watch.ts';
+import type { Steps } from './run/copy-run.ts';
 import type { RunPair, Scenario } from './scenario.ts';
 
 /** Without an effect, four runs lie beyond four others in at most 1 of 35 cases. */
@@ -37,11 +37,11 @@ export class Experiment {
     const early = yield* readPair(pair, pair.window);
     if (early === undefined) return void (this.#end = { stage: 'refused', reason: NO_POD, isUndecided: true });
     this.pairs.push(early);
-    this.#comparison = comparisonOf(pair, [early], { check: 'running', testedUs: pair.window.toUs - pair.window.fromUs });
+    this.#comparison = shownComparison(pair, [early], { check: 'running', testedUs: pair.window.toUs - pair.window.fromUs });
     yield;
     const isUnchanged = pair.tried.facts.edit === 'none';
     const { cluster } = pair.runs[1].run;
-    this.#checkedShare = () => Math.min(1, (cluster.nowUs - pair.window.toUs) / 1e6 / WATCH_SECONDS) / SEEDS;
+    this.#checkedShare = () => Math.min(1, (cluster.nowUs - pair.window.toUs) / 1e6 / LOOP_SECONDS) / SEEDS;
     const shown = isUnchanged ? early : yield* finishWatch(pair, early);
     const testedUs = (isUnchanged ? pair.window.toUs : cluster.nowUs) - pair.window.fromUs;
     // What shows only in the long watch needs no other seeds: a restart after ten minutes is no chance.
@@ -53,7 +53,7 @@ export class Experiment {
     this.#end = {
       stage: 'done',
       share: 1,
-      comparison: comparisonOf({ ...pair, notes }, [shown, ...this.pairs.slice(1)], { check, testedUs }),
+      comparison: shownComparison({ ...pair, notes }, [shown, ...this.pairs.slice(1)], { check, testedUs }),
     };
   }
 
@@ -69,4 +69,11 @@ export class Experiment {
     }
     return undefined;
   }
+}
+
+/** Either run may have a Secret that the other lacks. */
+function shownComparison(...[pair, ...others]: Parameters<typeof comparisonOf>): RunComparison {
+  const parts = pair.runs.map(({ run }) => run.cluster.parts);
+  const secrets = parts.flatMap(({ store }) => store.listAt('secrets'));
+  return withoutSecrets(comparisonOf(pair, ...others), secrets, () => parts.flatMap(({ application }) => application.at().around.objects));
 }

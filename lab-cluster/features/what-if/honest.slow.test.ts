@@ -89,7 +89,7 @@ test('an edit of a healthy workload can be harmless, lose requests, break it, be
   expect(await lab.tryEdit(manifest())).toBe('Your cluster has all of this already, so there is nothing to try.');
 });
 
-test('an edited Service is judged by its requests, and a ConfigMap that no pod has read is not called tested', async () => {
+test('an edited Service is judged by its requests, and an edited ConfigMap by restarting its pods', async () => {
   const settings = (mode: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mode: ${mode}}}`;
   const web = webManifest({ spec: 'replicas: 1', container: 'envFrom: [{configMapRef: {name: settings}}]' });
   const lab = running(`${settings('fast')}\n---\n${web}`, 'kubectl expose deploy web; sleep 20');

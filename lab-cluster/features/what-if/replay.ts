@@ -29,7 +29,7 @@ import { type Original, originalOf } from './run/counterparts.ts';
 import { FirstRun } from './run/first-run.ts';
 import { lateStart, outlineOf, type ReplayStart } from './run/late-start.ts';
 import { Rerun } from './run/rerun.ts';
-import { passing, type Run, type Steps } from './run/run.ts';
+import { passing, type CopyRun, type Steps } from './run/copy-run.ts';
 import type { FinishedRun, RunPair, Scenario, TriedChange } from './scenario.ts';
 import type { WhatIfSubject } from './subject.ts';
 
@@ -54,7 +54,7 @@ export class Replay implements Scenario {
   #first: FirstRun | undefined;
   #additions: Additions | undefined;
   #pod: { readonly member: Member; readonly original: Original } | undefined;
-  #progress: { readonly runs: number; readonly current: Run; readonly fromUs: Micros } | undefined;
+  #progress: { readonly runs: number; readonly current: CopyRun; readonly fromUs: Micros } | undefined;
 
   /** It reads the user's cluster only here. */
   constructor(cluster: Cluster, options: ClusterOptions, subject: WhatIfSubject, field: Field, change: ChangedField) {
@@ -156,7 +156,7 @@ export class Replay implements Scenario {
     return finished;
   }
 
-  #begin(current: Run, runs: number): void {
+  #begin(current: CopyRun, runs: number): void {
     current.cluster.diagrams.looks.keep(this.#looks);
     this.#progress = { runs, current, fromUs: current.cluster.nowUs };
   }
@@ -182,7 +182,7 @@ export class Replay implements Scenario {
   }
 
   /** The Service rules follow a moment after the last change of a pod. A Job with a failed pod still tries again. */
-  #isBusy(run: Run): boolean {
+  #isBusy(run: CopyRun): boolean {
     const { key, object } = this.#subject;
     const log = run.logOf(key);
     if (log.isSettled) return log.isChanging(run.cluster.nowUs);

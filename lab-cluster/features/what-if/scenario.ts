@@ -7,7 +7,7 @@ import type { ResultNote } from './result/notes.ts';
 import type { RunProblem } from './result/problems.ts';
 import type { ChangeFacts } from './result/shared-words.ts';
 import type { Member } from './run/census.ts';
-import type { Run, Steps } from './run/run.ts';
+import type { CopyRun, Steps } from './run/copy-run.ts';
 import type { LaneSubject } from './subject.ts';
 
 export interface Scenario {
@@ -32,13 +32,19 @@ export interface RunPair {
     readonly atUs: Micros;
     /** The judged objects that have a problem in the user's cluster. */
     readonly troubled: readonly string[];
+    /** A third copy, whose pods were replaced without the edit. Undefined if no loss needs that comparison. */
+    readonly plainRollout: CopyRun | undefined;
+    /** Restarts the pods of the changed run that have not read an edited ConfigMap or Secret, and adds a note about it. */
+    restartStalePods(): Steps;
+    /** What the edit leaves open even if the changed run ends healthy, as sentences. */
+    questions(): readonly string[];
     /** What the runs have left untested so far. `before` are the problems of the unchanged run. */
     doubts(before: readonly RunProblem[]): readonly RunProblem[];
   };
 }
 
 export interface FinishedRun {
-  readonly run: Run;
+  readonly run: CopyRun;
   /** The pod that stands for the subject, if that is a pod. */
   readonly pod: Member | undefined;
 }

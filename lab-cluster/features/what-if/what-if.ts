@@ -13,7 +13,7 @@ import { typedChange } from './fields/typed-change.ts';
 import { offerOf } from './offer.ts';
 import { Replay, unrepeatable } from './replay.ts';
 import { firstCommandUs, LEAD_US } from './run/additions.ts';
-import type { Steps } from './run/run.ts';
+import type { Steps } from './run/copy-run.ts';
 import { subjectOf, type WhatIfSubject } from './subject.ts';
 
 export const whatIfs = { offer, begin };

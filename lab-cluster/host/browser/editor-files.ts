@@ -40,7 +40,7 @@ async function unpacked(bytes: Uint8Array): Promise<string> {
   const reader = streamOf(bytes).pipeThrough<Uint8Array>(new DecompressionStream('gzip')).getReader();
   const decoder = new TextDecoder();
   let text = '';
-  for (let length = 0; length <= MAX_SESSION_BYTES; ) {
+  for (let length = 0; length <= MAX_SESSION_BYTES;) {
     const { value } = await reader
       .read()
       .catch(() => Promise.reject(new Error('it is damaged: its end, checksum or compression is wrong')));

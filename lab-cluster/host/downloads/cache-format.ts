@@ -62,13 +62,11 @@ export function indexText(entries: readonly IndexEntry[]): string {
 
 /** The message of an error continues "…, because". */
 export function parseCache(text: string): readonly CacheEntry[] {
-  return cacheEntriesOf(parseJson(text));
+  return entriesIn<CacheEntry>(parseJson(text), FILE_FORMAT, FILE_FIELDS);
 }
 
-/** It also takes a cache file, which earlier releases keep in the place of the index. */
-export function parseIndex(text: string): readonly ListedEntry[] {
-  const file = parseJson(text);
-  return file?.format === INDEX_FORMAT ? checkedEntries<IndexEntry>(file.entries, INDEX_FIELDS) : cacheEntriesOf(file);
+export function parseIndex(text: string): readonly IndexEntry[] {
+  return entriesIn<IndexEntry>(parseJson(text), INDEX_FORMAT, INDEX_FIELDS);
 }
 
 /** Base64 needs no escapes, so JSON.stringify need not scan a large body. */
@@ -87,13 +85,10 @@ function parseJson(text: string): Parsed {
   }
 }
 
-function cacheEntriesOf(file: Parsed): readonly CacheEntry[] {
-  if (file?.format !== FILE_FORMAT) throw new Error(`its "format" must be "${FILE_FORMAT}"`);
-  return checkedEntries<CacheEntry>(file.entries, FILE_FIELDS);
-}
-
 /** It drops all fields that have no rule. */
-function checkedEntries<Entry>(entries: unknown, rules: Rules<Entry>): readonly Entry[] {
+function entriesIn<Entry>(file: Parsed, format: string, rules: Rules<Entry>): readonly Entry[] {
+  if (file?.format !== format) throw new Error(`its "format" must be "${format}"`);
+  const { entries } = file;
   if (!Array.isArray(entries)) throw new Error('its "entries" must be a list');
   return entries.map((entry: Readonly<Record<string, unknown>> | null, index) => {
     const fields = Object.entries<Rules<Entry>[keyof Entry]>(rules).map(([field, [rule, holds]]) => {

@@ -1,5 +1,6 @@
 // The two places of the download cache: one cache file for the CLI, and an index with a text for each body for the editor.
 // If two windows write at the same moment, one entry is lost, and a later change removes its body.
+import { migrateDownloadIndex } from '../../migrations/download-index.ts';
 import {
   type CacheEntry,
   cacheText,
@@ -61,7 +62,7 @@ export function fileStore(file: StoredText): CacheStore<CacheEntry> {
 export function indexedStore(folderAt: (...steps: readonly string[]) => TextFolder): CacheStore {
   const [top, bodies] = [folderAt(), folderAt(BODIES)];
   let listed: readonly ListedEntry[] = [];
-  let isMigrationTried = false;
+  let isImportTried = false;
 
   const removeAll = (names: readonly string[]): Promise<unknown> => Promise.all(names.map((name) => bodies.remove(name)));
 
@@ -96,15 +97,19 @@ export function indexedStore(folderAt: (...steps: readonly string[]) => TextFold
         .catch(() => undefined);
   }
 
+  /** In a full storage, the file stays in use as it is. */
+  async function importOnce(cacheFile: string): Promise<void> {
+    listed = parseCache(cacheFile);
+    if (isImportTried) return;
+    isImportTried = true;
+    await replace(listed).catch(() => undefined);
+  }
+
   return {
     async list() {
-      const text = (await top.read(INDEX)) ?? '';
-      listed = text === '' ? [] : parseIndex(text);
-      if (!isMigrationTried && listed.some((entry) => 'base64' in entry)) {
-        isMigrationTried = true;
-        // In a full storage, the cache of the earlier release stays in use.
-        await replace(listed).catch(() => undefined);
-      }
+      const saved = migrateDownloadIndex((await top.read(INDEX)) ?? '');
+      if ('cacheFile' in saved) await importOnce(saved.cacheFile);
+      else listed = saved.index === '' ? [] : parseIndex(saved.index);
       return listed;
     },
     async base64Of(entry) {

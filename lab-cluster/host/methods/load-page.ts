@@ -20,7 +20,11 @@ export const loadPage = defineMethod({
   name: 'loadPage',
   params: orderChecks,
   async run(lab, order): Promise<LoadedPage> {
-    const { walk, url, record, response } = await lab.act(requestAction(order));
+    const { credentials } = lab.gateway;
+    const site = order.url?.split('/', 3).join('/') ?? '';
+    const admitted = order.headers && { headers: credentials.admitted(site, order.headers) };
+    const { walk, url, record, response } = await lab.act(requestAction({ ...order, ...admitted }));
+    if (response !== undefined) credentials.noteAnswer(site, response.headers, response.body);
     return {
       url,
       detour: record.client.detour,

@@ -75,7 +75,7 @@ describe('a session file', () => {
   test('opens with its stored state and its bookmark if its inputs lead elsewhere', async () => {
     const { lab, get, text } = await saved();
     const opened = await lab.ask('openSessionFile', { text: text.replace(/"hash": ?"\w+"/, '"hash":"0000000000000000"') });
-    expect(opened).toMatchObject({ outcome: 'diverged', text: expect.stringContaining('instead of 0000000000000000') });
+    expect(opened).toMatchObject({ outcome: 'repeated', hasDiverged: true, text: expect.stringContaining('instead of 0000000000000000') });
     expect((await get(`${CONFIG_MAPS}/a`)).kind).toBe('ConfigMap');
     expect(lab.state.past?.bookmarks.map(({ isFork }) => isFork)).toEqual([true, false]);
   });

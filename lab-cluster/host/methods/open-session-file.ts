@@ -1,6 +1,4 @@
-// Replaces the cluster with that of a session file, and keeps the present one as a bookmark. It replays the file's inputs, whichever
-// release wrote them. If they lead elsewhere, it starts from the file's stored state.
-import { asRecorded } from '../../api/shared/releases/generations.ts';
+// Replaces the cluster with that of a session file, and keeps the present one as a bookmark. `reopen` chooses how.
 import { isTiming } from '../../base/sim/timing.ts';
 import { TimeTravel } from '../time-travel.ts';
 import { LessonFeed } from '../lesson-feed.ts';
@@ -9,15 +7,16 @@ import { HttpsServing } from '../https-serving.ts';
 import { type ClusterOptions, RELEASE } from '../../index.ts';
 import { withSharedKeys } from '../../cluster/wiring/cluster-keys.ts';
 import { hostOptionsOf, oneLine, otherReleaseReason, readSession, type SessionFile } from '../../cluster/time/session-format.ts';
-import { type Arrival, Cancelled } from '../arrival.ts';
+import { Cancelled } from '../arrival.ts';
 import type { Lab } from '../lab.ts';
 import { type Check, flag, numberFrom, optional, text, wholeFrom } from './checks.ts';
 import { defineMethod } from './method.ts';
 import { params } from './start-options.ts';
-import { faultsOfInputs, mayHaveFaults } from '../../cluster/time/snapshots/faults-of-inputs.ts';
-import { type Missing, missingList, missingText } from '../../cluster/time/snapshots/missing.ts';
+import { reopen, type Reopened } from '../../cluster/time/reopen/reopen.ts';
+import { outcomeOf, reopenedText } from '../../cluster/time/reopen/reopened-text.ts';
+import type { SavedHistory } from '../../cluster/time/reopen/repeat-history.ts';
+import type { Missing } from '../../cluster/time/snapshots/missing.ts';
 import { type Snapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
-import { type StartedSnapshot, startSnapshot } from '../../cluster/time/snapshots/start-snapshot.ts';
 import { Keeper } from '../keeper.ts';
 import { addSessionBookmarks } from '../session-bookmarks.ts';
 
@@ -26,10 +25,12 @@ export interface OpenedSession {
   readonly revision: number;
   readonly secrets: number;
   /**
-   * `replayed`: the inputs ran again to the recorded hash. `diverged`: they led elsewhere, although this release wrote them.
-   * `stored`: they did not run, or they are from another release and led elsewhere.
+   * `replayed`: the inputs ran again to the recorded hash. `repeated`: at their times, they led to the stored state. `stored`: the stored
+   * state was started.
    */
-  readonly outcome: 'replayed' | 'diverged' | 'stored';
+  readonly outcome: 'replayed' | 'repeated' | 'stored';
+  /** Whether the inputs led to another hash, although this release wrote them. */
+  readonly hasDiverged: boolean;
   /** After a replay: its hash and size. */
   readonly replay?: { readonly hash: string; readonly inputs: number; readonly events: number; readonly timeUs: number };
   /** What did not open, besides a history that was not replayed. */
@@ -56,7 +57,6 @@ const optionChecks: Readonly<Record<string, Check<unknown>>> = {
   compactionIntervalMs: count,
   etcdHistoryLimit: count,
   eventsBefore: count,
-  generation: wholeFrom(1, Number.MAX_SAFE_INTEGER, 'a whole number of 1 or more'),
 };
 
 export const openSessionFile = defineMethod({
@@ -66,7 +66,7 @@ export const openSessionFile = defineMethod({
   async run(lab, file): Promise<OpenedSession> {
     if (lab.isBooting) throw new Error('the cluster is still starting: open the session afterwards');
     const session = readSession(file.path === undefined ? (file.text ?? '') : await (await lab.userFiles()).readSessionFile(file.path));
-    const options = { ...hostOptionsOf(lab.options), ...asRecorded(optionsOf(session)), hasSharedKeys: true };
+    const options = { ...hostOptionsOf(lab.options), ...optionsOf(session), hasSharedKeys: true };
     let opened: Opened | undefined;
     await lab.feature(TimeTravel).travel(async () => {
       // The room for the session's bookmarks is known only when the user's own are on disk.
@@ -78,35 +78,39 @@ export const openSessionFile = defineMethod({
       lab.feature(ComputerCaller).limitTo([]);
       return opened.arrival;
     }, 'opening');
-    const { arrival, snapshot, ...facts } = opened as Opened;
-    const { recording, release } = session;
-    const isReplayed = facts.outcome === 'replayed' && typeof recording !== 'string';
-    const bookmarks = addSessionBookmarks(lab, session, isReplayed ? recording.inputs : undefined);
+    const { arrival, ...facts } = opened as Opened;
+    const isStored = arrival.way === 'stored';
+    const bookmarks = addSessionBookmarks(lab, session, isStored ? arrival.past : arrival);
     const { revision, parts } = arrival.cluster;
-    let { missing: ofState } = facts;
+    let ofState = isStored ? arrival.missing : [];
     let date = lab.pace.keepsOldDate ? OLD_DATE : '';
-    // Real clients compare the cluster's dates with their own clock. Without them, the exact history is worth more than today's date.
-    if (lab.pace.keepsOldDate && (!isReplayed || lab.feature(HttpsServing).isServing)) {
+    // Real clients compare the cluster's dates with their own clock. Without them, running programs are worth more than today's date.
+    if (lab.pace.keepsOldDate && (isStored || lab.feature(HttpsServing).isServing)) {
       await lab.feature(TimeTravel).travel(async () => {
-        const renewed = await startState(
-          lab,
-          { ...(snapshot ?? takeSnapshot(arrival.cluster) ?? session), dateMs: lab.platform.dateMs() },
-          options,
-        );
-        ofState = renewed.missing;
+        const snapshot = isStored ? arrival.snapshot : sharedSnapshot(takeSnapshot(arrival.cluster) ?? session);
+        const renewed = await reopenIn(lab, undefined, { ...snapshot, dateMs: lab.platform.dateMs() }, options);
+        ofState = renewed.way === 'stored' ? renewed.missing : [];
         return renewed;
       }, 'renewal');
       date = RENEWED;
     }
     const missing = [...ofState, ...bookmarks];
-    const losses = isReplayed ? missing.length > 0 && `Missing: ${missingList(missing)}.` : missingText(missing);
-    const sentences = [facts.text, losses, date].filter(Boolean);
-    return { ...facts, release, revision, secrets: parts.store.listAt('secrets').length, missing, text: sentences.join(' ') };
+    const text = [facts.text, reopenedText(outcomeOf(arrival), missing), date].filter(Boolean).join(' ');
+    return {
+      ...facts,
+      outcome: arrival.way,
+      release: session.release,
+      revision,
+      secrets: parts.store.listAt('secrets').length,
+      missing,
+      text,
+    };
   },
 });
 
-/** `snapshot`: the one that was started, unless the history was replayed. */
-type Opened = Pick<OpenedSession, 'outcome' | 'replay' | 'text' | 'missing'> & { readonly arrival: Arrival; readonly snapshot?: Snapshot };
+interface Opened extends Pick<OpenedSession, 'hasDiverged' | 'replay' | 'text'> {
+  readonly arrival: Reopened;
+}
 
 export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOptions {
   const known = Object.entries(optionChecks).filter(([name]) => options[name] !== undefined);
@@ -115,65 +119,57 @@ export function optionsOf({ options }: Pick<SessionFile, 'options'>): ClusterOpt
 }
 
 async function open(lab: Lab, session: SessionFile, options: ClusterOptions): Promise<Opened> {
-  const { recording, release } = session;
-  if (typeof recording === 'string') return openState(lab, session, options, { outcome: 'stored', reason: recording });
-  const { start, inputs, end, hash } = recording;
-  const time = lab.feature(TimeTravel);
-  const recorded = { ...options, ...(start && { resume: withSharedKeys(start) }) };
-  let replay: OpenedSession['replay'];
-  let reason: string;
+  const { recording, release, bookmarks } = session;
+  const snapshot = sharedSnapshot(session);
+  const withoutHistory = async (reason: string): Promise<Opened> => ({
+    arrival: await reopenIn(lab, undefined, snapshot, options),
+    hasDiverged: false,
+    text: `The session opens without its history, because ${reason}.`,
+  });
+  if (typeof recording === 'string') return withoutHistory(recording);
+  const { start } = recording;
+  const history = { ...recording, release, options: { ...options, ...(start && { resume: withSharedKeys(start) }) }, bookmarks };
   try {
-    const arrival = await time.replay(recorded, inputs, end);
-    const { traceHash, eventCount, nowUs } = arrival.cluster;
-    replay = { hash: traceHash, inputs: inputs.length, events: eventCount - (options.eventsBefore ?? 0), timeUs: nowUs };
-    if (traceHash === hash)
-      return {
-        arrival,
-        outcome: 'replayed',
-        replay,
-        missing: [],
-        text: `The session was replayed, and matches its recorded hash ${hash}.`,
-      };
-    reason = `its inputs lead to the hash ${traceHash} instead of ${hash}`;
+    return described(await reopenIn(lab, history, snapshot, options), history);
   } catch (error) {
-    if (error instanceof Cancelled) {
-      const faults = session.faults ?? (mayHaveFaults(inputs) ? undefined : []);
-      return openState(lab, { ...session, faults }, options, { outcome: 'stored', reason: 'the replay was cancelled' });
-    }
-    reason = `its inputs do not run (${messageOf(error)})`;
+    if (error instanceof Cancelled) return withoutHistory('the replay was cancelled');
+    throw error;
   }
-  const snapshot = { ...session, faults: session.faults ?? (await time.inSlices(faultsOfInputs(recorded, inputs, end.atUs))) };
-  if (release !== RELEASE) return openState(lab, snapshot, options, { outcome: 'stored', reason: otherReleaseReason(release) });
-  return { ...(await openState(lab, snapshot, options, { outcome: 'diverged', reason })), ...(replay && { replay }) };
 }
 
-async function openState(
-  lab: Lab,
-  snapshot: Snapshot,
-  options: ClusterOptions,
-  { outcome, reason }: { readonly outcome: OpenedSession['outcome']; readonly reason: string },
-): Promise<Opened> {
-  const { missing, ...arrival } = await startState(lab, snapshot, options);
-  return {
-    arrival,
-    snapshot,
-    missing,
-    outcome,
-    text: `The stored state of the session was opened without its history, because ${reason}.`,
+function described(arrival: Reopened, { release, options, inputs, hash }: SavedHistory): Opened {
+  const ran = (arrival.way === 'stored' ? arrival.past : arrival)?.cluster;
+  const replay = ran && {
+    replay: { hash: ran.traceHash, inputs: inputs.length, events: ran.eventCount - (options.eventsBefore ?? 0), timeUs: ran.nowUs },
   };
+  if (arrival.way === 'replayed')
+    return { arrival, ...replay, hasDiverged: false, text: `The session was replayed, and matches its recorded hash ${hash}.` };
+  const because = (reason: string): string => `The session does not replay exactly, because ${reason}.`;
+  if (release !== RELEASE) return { arrival, hasDiverged: false, text: because(otherReleaseReason(release)) };
+  const reason =
+    arrival.way === 'stored' && ran === undefined
+      ? `its inputs do not run (${messageOf(arrival.failure)})`
+      : `its inputs lead to the hash ${ran?.traceHash} instead of ${hash}`;
+  return { arrival, ...replay, hasDiverged: true, text: because(reason) };
 }
 
-async function startState(
+async function reopenIn(
   lab: Lab,
+  history: SavedHistory | undefined,
   snapshot: Snapshot,
   { rootCertificate: _, eventsBefore: _events, ...options }: ClusterOptions,
-): Promise<StartedSnapshot> {
+): Promise<Reopened> {
   try {
     const settings = { ...options, ...lab.feature(HttpsServing).clusterOptions() };
-    return await lab.feature(TimeTravel).inSlices(startSnapshot(settings, { ...snapshot, state: withSharedKeys(snapshot.state) }));
+    return await lab.feature(TimeTravel).inSlices(reopen(history, { snapshot, settings }));
   } catch (error) {
     throw error instanceof Cancelled ? error : new Error(`it is damaged: its stored state does not start (${messageOf(error)})`);
   }
+}
+
+/** The snapshot of a session, which notes that other people may have its keys. */
+function sharedSnapshot({ state, dateMs, faults }: Snapshot): Snapshot {
+  return { state: withSharedKeys(state), dateMs, faults };
 }
 
 function messageOf(error: unknown): string {

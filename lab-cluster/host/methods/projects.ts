@@ -100,11 +100,7 @@ export const supplyProject = defineMethod({
   async run(lab, { needs, images, action }) {
     const api = apiForAction(kubeApiOf(lab), action && { ...action, isStandIn: true });
     if (images.length > 0) lab.applyFault({ type: 'registry', change: 'project', images });
-    return loadTry().supplyNeeds(
-      { ...api, request: (request) => api.request(asApplied(request)) },
-      await loadFolders().absentNeeds(api, needs),
-      lab.cluster,
-    );
+    return loadTry().supplyNeeds({ ...api, request: (request) => api.request(asApplied(request)) }, needs, lab.cluster);
   },
 });
 

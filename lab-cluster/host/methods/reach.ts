@@ -16,7 +16,10 @@ export const reach = defineMethod({
     const nearest = segment?.nearest(wanted) ?? { revision: cluster.revision, timeUs: cluster.nowUs };
     const isBeforeRestart = time.isBeforeRestart(timeUs === undefined ? { revision: wanted } : { timeUs });
     const [kept, replayed] = reachText(time.reach);
-    const earlier = time.isBeforeRestart({ timeUs: time.reach.rewindFromUs - 1 }) ? ' It also reaches the time before the restart.' : '';
-    return { ...time.reach, text: [kept, replayed + earlier] as const, nearest, isBeforeRestart };
+    const reachesEarlier = time.isBeforeRestart({ timeUs: time.reach.rewindFromUs - 1 });
+    const isOpenEnded = reachesEarlier && time.reach.rewindBeforeUs === undefined;
+    const earlier = reachesEarlier ? ' It also reaches the time before the restart.' : '';
+    const rewinds = isOpenEnded ? 'You can rewind to any moment, also before the cluster last started.' : replayed + earlier;
+    return { ...time.reach, text: [kept, rewinds] as const, nearest, isBeforeRestart };
   },
 });

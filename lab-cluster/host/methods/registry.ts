@@ -113,7 +113,7 @@ import { unwatch } from './unwatch.ts';
 import { verdicts } from './verdicts.ts';
 import { watch } from './watch.ts';
 import { why } from './why.ts';
-import { exampleWork, gradeHandIn, lessonWork, openWork } from './work.ts';
+import { exampleWork, gradeHandIn, lessonDisk, lessonWork, openWork } from './work.ts';
 import { restore } from './restore.ts';
 import { fork } from './fork.ts';
 import { addBookmark } from './add-bookmark.ts';
@@ -277,6 +277,7 @@ export const methods = [
   why,
   problemReport,
   lessonWork,
+  lessonDisk,
   openWork,
   reviewWork,
   repairWork,

@@ -1,6 +1,7 @@
-// Starts a new cluster in the starting state of a lesson, or of one of its tasks. A kept cluster of the lesson continues instead.
+// Starts a new cluster in the starting state of a lesson, or of one of its tasks. Imported work or a kept cluster continues instead.
 import { LessonFeed } from '../lesson-feed.ts';
 import { Keeper } from '../keeper.ts';
+import { isSavedDisk, type SavedDisk } from '../../features/computer/saved-disk.ts';
 import type { Lesson, LessonFolder } from '../../features/course/lesson.ts';
 import { type LessonRun, optionsOf, prepareAtTask, solvedRun } from '../../features/course/lesson-run.ts';
 import { Progress } from '../../features/course/progress.ts';
@@ -10,15 +11,30 @@ import { hasSavedGoals, loadAttempts } from '../../features/course/saved-attempt
 import type { LessonRecording } from '../../features/hand-in/record/lesson-recorder.ts';
 import type { Lab } from '../lab.ts';
 import type { LabState } from '../lab-messages.ts';
+import { ImportedLesson } from '../prepared/imported-lesson.ts';
+import type { NotedState } from '../saved-notes.ts';
 import { PreparedLesson } from '../prepared/prepared-lesson.ts';
 import { TerminalFeed } from '../terminal-feed.ts';
-import { check, isMap, optional, wholeFrom } from './checks.ts';
+import { check, isMap, isText, optional, wholeFrom } from './checks.ts';
 import { files, lessonIn } from './lesson-checks.ts';
 import { defineMethod } from './method.ts';
 import { type LabOptions, params } from './start-options.ts';
 
-/** `files`: those of the learner that the solutions of the earlier tasks changed. `edition`: an earlier one, if that continues. */
-export type StartedLesson = LabState & { readonly files: Lesson['files']; readonly isContinued?: true; readonly edition?: Lesson };
+export interface StartedLesson extends LabState {
+  /** The learner's files that the solutions of the earlier tasks changed. */
+  readonly files: Lesson['files'];
+  readonly isContinued?: true;
+  /** An earlier edition of the lesson, if that continues. */
+  readonly edition?: Lesson;
+  /** Why the imported work could not be replayed, as a sentence. The solutions have then done the earlier tasks. */
+  readonly importProblem?: string;
+}
+
+/** The work text of an unfinished lesson, and the files of its simulated computer. */
+export interface ImportedWork {
+  readonly work: string;
+  readonly disk?: SavedDisk | undefined;
+}
 
 const RESTART_LIMIT_US = 30_000_000;
 
@@ -27,20 +43,27 @@ const labOptions = check<LabOptions>(
   (value) => isMap(value) && Object.entries(params).every(([name, { holds }]) => holds(value[name])),
 );
 
+const importedWork = check<ImportedWork>(
+  'a work text with the files of its computer',
+  (value) => isMap(value) && isText(value['work']) && (value['disk'] === undefined || isSavedDisk(value['disk'])),
+);
+
 const startParams = {
   folder: files,
   task: optional(wholeFrom(0, 50, 'the index of a task')),
   options: optional(labOptions),
   files: optional(files),
+  imported: optional(importedWork),
 };
 
 /** A later `startLesson` with the same parameters takes over the prepared cluster. */
 export const prepareLesson = defineMethod({
   name: 'prepareLesson',
   params: startParams,
-  async run(lab, { folder, task = 0, options = {}, files: learners }) {
+  async run(lab, { folder, task = 0, options = {}, files: learners, imported }) {
     const lesson = lessonIn(folder);
-    await lab.feature(PreparedLesson).prepare({ lesson, task, options: optionsIn(lesson, options), learners });
+    if (imported !== undefined) lab.feature(ImportedLesson).rebuild(imported.work, folder);
+    else await lab.feature(PreparedLesson).prepare({ lesson, task, options: optionsIn(lesson, options), learners });
     return null;
   },
 });
@@ -48,10 +71,14 @@ export const prepareLesson = defineMethod({
 export const startLesson = defineMethod({
   name: 'startLesson',
   params: startParams,
-  run(lab, { folder, task = 0, options = {}, files: learners }) {
+  run(lab, { folder, task = 0, options = {}, files: learners, imported }) {
     const lesson = lessonIn(folder);
-    const continued = continueEarlier(lab, lesson, folder, options) ?? continueSaved(lab, lesson, options);
-    return (continued ?? startAtTask(lab, lesson, task, options, { learners })).then((started) => {
+    const fromSolutions = (): Promise<StartedLesson> => startAtTask(lab, lesson, task, options, { learners });
+    const continued =
+      imported === undefined
+        ? (continueEarlier(lab, lesson, folder, options) ?? continueSaved(lab, lesson, options))
+        : continueImported(lab, lesson, { ...imported, folder, options }, fromSolutions);
+    return (continued ?? fromSolutions()).then((started) => {
       // The editor needs the progress before the answer.
       lab.feature(LessonFeed).update();
       return started;
@@ -59,9 +86,28 @@ export const startLesson = defineMethod({
   },
 });
 
+function continueImported(
+  lab: Lab,
+  lesson: Lesson,
+  { work, disk, folder, options }: ImportedWork & { readonly folder: LessonFolder; readonly options: LabOptions },
+  fromSolutions: () => Promise<StartedLesson>,
+): Promise<StartedLesson> | undefined {
+  const rebuilt = lab.feature(ImportedLesson).rebuild(work, folder);
+  if ('problem' in rebuilt) return fromSolutions().then((started) => ({ ...started, importProblem: rebuilt.problem }));
+  const { kept, edition } = rebuilt;
+  return continueSaved(lab, edition ?? lesson, options, kept)?.then((started) => {
+    if (disk !== undefined) lab.feature(TerminalFeed).giveToLesson(disk);
+    return { ...started, ...(edition && { edition }) };
+  });
+}
+
 /** Undefined if no cluster of this lesson is kept. */
-function continueSaved(lab: Lab, lesson: Lesson, options: LabOptions): Promise<StartedLesson> | undefined {
-  const { kept } = lab.feature(Keeper);
+function continueSaved(
+  lab: Lab,
+  lesson: Lesson,
+  options: LabOptions,
+  kept: NotedState | undefined = lab.feature(Keeper).kept,
+): Promise<StartedLesson> | undefined {
   const attempts = kept?.lesson && loadAttempts(lesson, kept.lesson);
   if (kept === undefined || attempts === undefined) return undefined;
   const images = [...(options.images ?? []), ...(optionsOf(lesson).images ?? [])];

@@ -4,6 +4,7 @@ import type { LessonWork } from '../../features/hand-in/record/lesson-recorder.t
 import type { WorkSource } from '../../features/hand-in/work.ts';
 import { ExamFeed } from '../exam-feed.ts';
 import { LessonFeed } from '../lesson-feed.ts';
+import { TerminalFeed } from '../terminal-feed.ts';
 import { check, isMap, isText, optional, text, whole } from './checks.ts';
 import { isolateLab } from './isolate.ts';
 import { files } from './lesson-checks.ts';
@@ -22,6 +23,12 @@ export const lessonWork = defineMethod({
     progress.testAgain();
     return recorder?.work ?? { problem: 'An earlier version of Kubelab started this attempt, and did not record it.' };
   },
+});
+
+export const lessonDisk = defineMethod({
+  name: 'lessonDisk',
+  params: {},
+  run: (lab) => lab.feature(TerminalFeed).lessonDisk ?? null,
 });
 
 /** Replaces the running cluster. The lab is isolated afterwards, because the work may be a stranger's. */

@@ -1,11 +1,11 @@
 // Runs a bundle with its V8 code cache: the code that V8 compiled for it in an earlier run. The CLI, the library and the worker use it.
-// We use no V8 snapshot: it fits only one Node and one set of options, needs a second process, and Node 20 can't build one from this code.
+// We use no V8 snapshot: it fits only one Node and one set of options, and needs a second process.
 import { isAscii } from 'node:buffer';
 import { closeSync, openSync, readFileSync, readSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
-import zlib from 'node:zlib';
+import { crc32 } from 'node:zlib';
 
 const CHECKSUM_BYTES = 8;
 /** The comment that names a source map is within this distance from the end of a bundle. */
@@ -33,8 +33,8 @@ export function runBundle(file: string, options: Options = {}): Bundle {
   // Node applies source maps only to modules that it has loaded itself.
   if (source.includes('\n//# sourceMappingURL=', -LAST_LINE_BYTES)) return { exports: Module.createRequire(file)(file) };
   // V8 compares only the length of the source, and damaged code would crash the whole process.
-  const ofSource = checksumOf(source);
-  const checksums = (code: Buffer): Buffer => Buffer.from(Uint32Array.of(ofSource, checksumOf(code)).buffer);
+  const ofSource = crc32(source);
+  const checksums = (code: Buffer): Buffer => Buffer.from(Uint32Array.of(ofSource, crc32(code)).buffer);
   const saved = attempt(() => readFileSync(cacheFile)) ?? Buffer.alloc(0);
   const cachedData = saved.subarray(0, -CHECKSUM_BYTES);
   const isIntact = checksums(cachedData).equals(saved.subarray(-CHECKSUM_BYTES));
@@ -86,12 +86,6 @@ function readWrapped(file: string): Buffer {
   bytes.write(before);
   bytes.write(after, before.length + size);
   return bytes;
-}
-
-/** CRC-32, because a cryptographic hash would delay each start. Before Node 20.15, only the end of a gzip file offers it. */
-function checksumOf(bytes: Buffer): number {
-  const { crc32 } = zlib as { readonly crc32?: (data: Buffer) => number };
-  return crc32?.(bytes) ?? zlib.gzipSync(bytes, { level: 0 }).subarray(-8).readUInt32LE();
 }
 
 /** The bundle also works without a cache, so errors of that file do not matter. */

@@ -5,6 +5,7 @@ import type { SavedPast, SavedPoint, SavedRecording } from '../saved-past.ts';
 import { earlierSnapshot, takeSnapshot } from '../../cluster/time/snapshots/snapshot.ts';
 import type { Cluster, ClusterOptions, SavedState } from '../../index.ts';
 import { type BookmarkEntry, type BookmarkFacts, FORMAT, type PastIndex, type PastStore, type TimelineEntry } from './past-store.ts';
+import { hasLargeVolumes, PastVolumes } from './past-volumes.ts';
 import { TimelineLog } from './timeline-log.ts';
 
 export interface PastFolderOptions {
@@ -22,8 +23,12 @@ export class PastFolder implements SavedPast {
   readonly #options: PastFolderOptions;
   readonly #entries = new Map<number, BookmarkEntry>();
   readonly #timelines: Map<string, TimelineEntry>;
+  /** Their logs are outside the budget, which one large volume would use up. */
+  readonly #volumes: PastVolumes;
   /** The files of the states from which timelines began. */
   readonly #startFiles = new WeakMap<SavedState, string>();
+  /** The timelines of repeated histories, by their options. */
+  readonly #repetitions = new WeakMap<ClusterOptions, string>();
   /** What is not on disk yet, by the name of its file. */
   readonly #unwritten = new Map<string, SavedState | string[]>();
   /** The sizes of the files. Undefined before the first save. */
@@ -44,6 +49,7 @@ export class PastFolder implements SavedPast {
     this.#options = options;
     this.#files = index?.files ?? 0;
     this.#timelines = new Map(Object.entries(index?.timelines ?? {}));
+    this.#volumes = new PastVolumes(store, index?.volumes, () => this.#newName('volumes'));
     this.#earlier = (index?.bookmarks ?? []).map(({ state, timelines, point, ...facts }) => {
       this.#entries.set(facts.id, { state, timelines, ...(point && { point }) });
       return facts;
@@ -67,7 +73,7 @@ export class PastFolder implements SavedPast {
   get restarts(): readonly number[] {
     const found: number[] = [];
     const all = (this.#bookmarks?.all ?? []).filter(({ isRestart }) => isRestart === true);
-    for (let start = this.#present?.entry.start; start !== undefined; ) {
+    for (let start = this.#present?.entry.start; start !== undefined;) {
       const restart = all.find(({ id }) => this.#entries.get(id)?.state === start);
       if (restart === undefined || found.includes(restart.id)) break;
       found.push(restart.id);
@@ -80,10 +86,8 @@ export class PastFolder implements SavedPast {
     if (this.#isClosed) return;
     this.#takeInputs();
     const { resume } = options;
-    if (resume !== undefined && !this.#startFiles.has(resume)) this.#startFiles.set(resume, this.#addState(resume));
-    const log = new TimelineLog(this.#newName('timeline'), resume && this.#startFiles.get(resume), cluster, options);
+    const log = this.#addTimeline(cluster, options);
     this.#present = log;
-    this.#timelines.set(log.name, log.entry);
     if (this.#bookmarks === undefined) {
       this.#bookmarks = bookmarks;
       // Another lesson has replaced the saved cluster.
@@ -98,6 +102,13 @@ export class PastFolder implements SavedPast {
       const entry = this.#entries.get(id);
       if (isHere && entry !== undefined) entry.timelines = [...entry.timelines, log.name];
     }
+  }
+
+  keepRepetition(cluster: Cluster, options: ClusterOptions): void {
+    if (this.#isClosed) return;
+    const log = this.#addTimeline(cluster, options);
+    this.#takeInputs(log);
+    this.#repetitions.set(options, log.name);
   }
 
   get saved(): Promise<void> {
@@ -122,7 +133,7 @@ export class PastFolder implements SavedPast {
     if (timeline === undefined) throw new Error('its inputs are not kept');
     const { release, start, isComplete } = timeline;
     const { options, inputs, last, lastHashed } = this.#store.readTimeline(name);
-    const resume = start === undefined ? undefined : this.#store.readState(start).state;
+    const resume = start === undefined ? undefined : this.#readState(start).state;
     if (resume !== undefined && start !== undefined) this.#startFiles.set(resume, start);
     const points = new Map<number, SavedPoint>();
     for (const { id } of this.#bookmarks?.all ?? []) {
@@ -135,7 +146,12 @@ export class PastFolder implements SavedPast {
   }
 
   readState(bookmark: number): NotedState {
-    return this.#store.readState(this.#entries.get(bookmark)?.state ?? '');
+    return this.#readState(this.#entries.get(bookmark)?.state ?? '');
+  }
+
+  #readState(name: string): NotedState {
+    const noted = this.#store.readState(name);
+    return { ...noted, state: this.#volumes.complete(name, noted.state) };
   }
 
   get #budgetBytes(): number {
@@ -145,7 +161,9 @@ export class PastFolder implements SavedPast {
 
   #markRestart({ state, options, calendarMs, activeFaults }: NotedState, timeline: string | undefined): void {
     const name = this.#newName('state');
-    if (this.#store.link?.(name) !== true) this.#unwritten.set(name, withOptions({ state, faults: activeFaults }, options));
+    // A link would keep another copy of large volumes for each restart.
+    if (hasLargeVolumes(state) || this.#store.link?.(name) !== true)
+      this.#unwritten.set(name, withOptions({ state, faults: activeFaults }, options));
     this.#startFiles.set(state, name);
     const id = Math.max(0, ...this.#entries.keys()) + 1;
     const number = Math.max(0, ...this.#earlier.map((each) => Number(/^Before restart (\d+)$/.exec(each.name)?.[1] ?? 0))) + 1;
@@ -155,8 +173,19 @@ export class PastFolder implements SavedPast {
     this.#earlier = [...this.#earlier, { ...facts, isFork: true, isRestart: true }];
   }
 
-  #add({ id, revision, timeUs, recording, snapshot }: Bookmark): void {
+  #addTimeline(cluster: Cluster, options: ClusterOptions): TimelineLog {
+    const { resume } = options;
+    if (resume !== undefined && !this.#startFiles.has(resume)) this.#startFiles.set(resume, this.#addState(resume));
+    const log = new TimelineLog(this.#newName('timeline'), resume && this.#startFiles.get(resume), cluster, options);
+    this.#timelines.set(log.name, log.entry);
+    return log;
+  }
+
+  #add(bookmark: Bookmark): void {
     if (this.#present === undefined || this.#isClosed) return;
+    const { id, revision, timeUs, recording, snapshot, options: own } = bookmark;
+    const repetition = own && own !== this.#present.options && this.#repetitions.get(own);
+    if (repetition) return this.#addRepeated(bookmark, own, repetition);
     const { cluster, options, name } = this.#present;
     const nearest = (): number => cluster.parts.store.revisionAt(timeUs);
     const isNow = recording?.inputs.length === cluster.inputs.length && 'eventCount' in recording.end;
@@ -171,6 +200,14 @@ export class PastFolder implements SavedPast {
     });
   }
 
+  #addRepeated({ id, recording, snapshot, isRestart }: Bookmark, options: ClusterOptions, timeline: string): void {
+    if (recording === undefined || snapshot === undefined) return;
+    const state = this.#addState(withOptions(snapshot, options));
+    // The next timeline begins with this state.
+    if (isRestart === true) this.#startFiles.set(snapshot.state, state);
+    this.#entries.set(id, { state, timelines: [timeline], point: { inputs: recording.inputs.length, end: recording.end } });
+  }
+
   #isExact(id: number): boolean {
     const entry = this.#entries.get(id);
     const timeline = this.#timelines.get(entry?.timelines.at(-1) ?? '');
@@ -183,8 +220,7 @@ export class PastFolder implements SavedPast {
     return name;
   }
 
-  #takeInputs(): void {
-    const log = this.#present;
+  #takeInputs(log = this.#present): void {
     const lines = log?.takeLines() ?? [];
     if (log === undefined || lines.length === 0) return;
     this.#unwritten.set(log.name, [...((this.#unwritten.get(log.name) as string[] | undefined) ?? []), ...lines]);
@@ -201,12 +237,13 @@ export class PastFolder implements SavedPast {
       // The list names only files that are on disk, and a bookmark may have come meanwhile.
     } while (this.#unwritten.size > 0);
     const needed = this.#neededFiles();
-    const text = JSON.stringify(this.#index(needed));
+    const { index: volumes, logs } = this.#volumes.keepOnly(needed);
+    const text = JSON.stringify({ ...this.#index(needed), volumes } satisfies PastIndex);
     if (text === this.#indexText) return;
     await this.#store.writeIndex(text);
     this.#indexText = text;
     this.#hasFailed = false;
-    for (const name of [...bytes.keys()].filter((each) => !needed.has(each))) {
+    for (const name of [...bytes.keys()].filter((each) => !needed.has(each) && !logs.includes(each))) {
       bytes.delete(name);
       await this.#store.remove(name);
     }
@@ -226,7 +263,7 @@ export class PastFolder implements SavedPast {
       return;
     }
     try {
-      bytes.set(name, await this.#store.writeState(name, content));
+      bytes.set(name, await this.#store.writeState(name, await this.#volumes.write(name, content, bytes)));
     } catch (error) {
       this.#unwritten.set(name, content);
       throw error;
@@ -242,13 +279,14 @@ export class PastFolder implements SavedPast {
   #keepBudget(): void {
     const isOver = (): boolean => this.#sizeOf(this.#neededFiles()) > this.#budgetBytes;
     const [bookmarks, present] = [this.#bookmarks, this.#present];
-    if (bookmarks === undefined || present === undefined || !isOver()) return;
+    if (bookmarks === undefined || present === undefined) return;
     // A bookmark that the memory holds stays usable until the restart.
     for (const { id, isFork, options } of bookmarks.all) {
-      if (!isFork || !isOver()) continue;
+      if (!isFork || !(isOver() || this.#volumes.isInOldLog(this.#entries.get(id)?.state ?? ''))) continue;
       this.#entries.delete(id);
       if (options === undefined) bookmarks.remove(id);
     }
+    if (!isOver()) return;
     for (const entry of this.#entries.values()) if (entry.timelines.at(-1) !== present.name && isOver()) entry.timelines = [];
     if (isOver()) present.entry.isComplete = false;
   }
@@ -285,7 +323,7 @@ export class PastFolder implements SavedPast {
     return [...names].reduce((sum, name) => sum + (this.#bytes?.get(name) ?? 0), 0);
   }
 
-  #newName(kind: 'state' | 'timeline'): string {
+  #newName(kind: 'state' | 'timeline' | 'volumes'): string {
     return `${kind}-${++this.#files}.jsonl`;
   }
 }

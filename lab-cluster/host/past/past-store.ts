@@ -1,26 +1,31 @@
 // The files of a kept past, and what a disk or a browser's storage must do with them.
-import { asRecorded } from '../../api/shared/releases/generations.ts';
 import { type ClusterOptions, inputIn, type SavedState } from '../../index.ts';
 import type { Bookmark } from '../bookmarks.ts';
 import type { NotedState } from '../saved-notes.ts';
 import type { SavedPoint, SavedTimeline } from '../saved-past.ts';
 
-export const FORMAT = 1;
+export const FORMAT = 2;
+/** Format 1 had no logs of volumes. */
+export const FORMATS = [1, FORMAT];
 
 /** Its writes return the number of bytes. Its reads throw an error for a missing or damaged file. */
 export interface PastStore {
   /** For messages. */
   readonly place: string;
   readonly maxBytes: number;
-  /** Of all states and timelines. Called before the first write. */
+  /** Of all states and logs. Called before the first write. */
   sizes(): Promise<readonly (readonly [name: string, bytes: number])[]>;
   /** Gives the state of the continued cluster this name too, if that needs no copy. */
   link?(name: string): boolean;
   writeState(name: string, state: SavedState): Promise<number>;
   writeLines(name: string, lines: readonly string[], how: 'append' | 'replace'): Promise<number>;
+  /** Makes the written lines survive a power failure. */
+  flush?(name: string): Promise<unknown>;
   writeIndex(text: string): Promise<unknown>;
   remove(name: string): Promise<unknown>;
   readState(name: string): NotedState;
+  /** The parsed lines of a log. Undefined stands for a damaged one. */
+  readRecords(name: string): Iterable<unknown>;
   readTimeline(name: string): SavedTimeline;
 }
 
@@ -43,6 +48,19 @@ export interface BookmarkEntry {
 
 export type BookmarkFacts = Pick<Bookmark, 'id' | 'name' | 'timeUs' | 'revision' | 'dateMs' | 'isFork' | 'isRestart'>;
 
+/** The volumes after the changes of this many states in a log. */
+export interface VolumePlace {
+  readonly log: string;
+  readonly states: number;
+}
+
+export interface VolumeIndex {
+  /** By the name of a state's file. A state without a place holds its volumes itself. */
+  readonly places: Readonly<Record<string, VolumePlace>>;
+  /** The end of the log to which the next state is added. */
+  readonly end?: VolumePlace;
+}
+
 export interface PastIndex {
   readonly format: number;
   /** The highest number in the name of a file. */
@@ -51,6 +69,7 @@ export interface PastIndex {
   readonly present?: string;
   readonly timelines: Readonly<Record<string, TimelineEntry>>;
   readonly bookmarks: readonly (BookmarkFacts & BookmarkEntry)[];
+  readonly volumes?: VolumeIndex;
 }
 
 /** A line of a timeline's file. Only the first one has the options. */
@@ -73,5 +92,5 @@ export function timelineOf(records: readonly (TimelineRecord | undefined)[]): Sa
     if (hash !== '') lastHashed = { inputs: entries.length, end, hash };
   }
   const [options, last] = [records[0]?.options, records.at(-1)?.last];
-  return options && last && { options: asRecorded(options), inputs: entries.map(inputIn), last, lastHashed };
+  return options && last && { options, inputs: entries.map(inputIn), last, lastHashed };
 }

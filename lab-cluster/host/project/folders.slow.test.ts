@@ -182,7 +182,7 @@ test('offers only what the cluster lacks, and nothing that the user has accepted
   expect(await folders.offeredNeeds(api, needs)).toMatchObject(
     ['Secret login', 'the node label disk=ssd', 'the value of ${TAG}'].map((line) => ({ line })),
   );
-  await loadTry().supplyNeeds(api, await folders.absentNeeds(api, needs), cluster);
+  await loadTry().supplyNeeds(api, needs, cluster);
   const manifests = steps.flatMap((step) => (step.type === 'chart' ? [] : step.manifests.map(({ withStandIns }) => withStandIns)));
   await applyManifests(api, new RestMapper(api), manifests, { source: 'shop', namespace: 'default' });
   expect(await folders.offeredNeeds(api, needs)).toEqual([]);

@@ -1,7 +1,7 @@
 // The entry of this folder's bundle: what the editor asks about a project.
 import { factsOf } from './facts.ts';
 import { keptProject } from './kept-project.ts';
-import { absentNeeds, offeredNeeds } from './offered-needs.ts';
+import { offeredNeeds } from './offered-needs.ts';
 import { pictureOf } from './picture.ts';
 import { planOf } from './plan.ts';
 import { triedProject } from './tried-project.ts';
@@ -15,7 +15,6 @@ export const folders = {
   planOf,
   triedProject,
   versionsOf,
-  absentNeeds,
   offeredNeeds,
   lackingNeeds,
 } as const;

@@ -4,7 +4,7 @@ import type { KubeApi } from '../../clients/kubectl/kube-api.ts';
 import type { Need } from '../../manifests/project/needs/need-types.ts';
 import { loadTry } from '../../features/try/load-try.ts';
 import type { Cluster } from '../../index.ts';
-import { absentNeeds, hasStandIn } from './offered-needs.ts';
+import { hasStandIn } from './offered-needs.ts';
 
 export async function lackingNeeds(
   cluster: Cluster,
@@ -14,5 +14,5 @@ export async function lackingNeeds(
 ): Promise<readonly Need[]> {
   const { images } = cluster.parts.application.at(undefined).around;
   const needs = loadTry().needsAlone({ manifests: flattenLists(objects), namespace, images, kubernetes: cluster.parts.store.release });
-  return needs.length === 0 ? [] : absentNeeds(api, needs.filter(hasStandIn));
+  return needs.length === 0 ? [] : loadTry().missingNeeds(api, needs.filter(hasStandIn));
 }

@@ -6,17 +6,7 @@ import { askedController } from '../../manifests/project/needs/ingress-needs.ts'
 import { assumptionText, doubtText, needText } from '../../manifests/project/needs/need-text.ts';
 import type { Need, OfferedNeed, Use } from '../../manifests/project/needs/need-types.ts';
 import { loadTry } from '../../features/try/load-try.ts';
-import type { KubeObject, ObjectList } from '../../index.ts';
-
-/** `kubelab try` begins without StorageClasses. This cluster keeps its default one. */
-export async function absentNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly Need[]> {
-  const { items = [] } = (await api.request({ method: 'GET', path: '/apis/storage.k8s.io/v1/storageclasses' })).body as Partial<ObjectList>;
-  const hasDefault = items.some(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true');
-  return loadTry().missingNeeds(
-    api,
-    needs.filter(({ kind, name }) => !(hasDefault && kind === 'StorageClass' && name === '')),
-  );
-}
+import type { KubeObject } from '../../index.ts';
 
 /** A line for each stand-in that the user has not accepted before. The cluster tells that, so the answer also fits after a rewind. */
 export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promise<readonly OfferedNeed[]> {
@@ -27,7 +17,7 @@ export async function offeredNeeds(api: KubeApi, needs: readonly Need[]): Promis
     return response !== undefined && !isFailure(response) && standInTexts(response.body as KubeObject).includes(assumptionText(need));
   };
   const offers: OfferedNeed[] = [];
-  for (const need of await absentNeeds(api, needs)) {
+  for (const need of await loadTry().missingNeeds(api, needs)) {
     if (hasStandIn(need) && !(await Promise.all(need.neededBy.map((use) => isMarked(need, use)))).includes(true))
       offers.push({ kind: need.kind, namespace: need.namespace, name: need.name, ...offerOf(need) });
   }

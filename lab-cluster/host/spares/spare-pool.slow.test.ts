@@ -16,7 +16,7 @@ test.each([1, 10])('a spare of random session %i leads to the same hash, archive
   const pool = new SparePool(options);
   const goals = [eventCount - 1, eventCount - 2 - rng.below(50), eventCount - 60];
   // Each slice is abandoned after a random number of steps, as in a lab.
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const steps = pool.advance(inputs, goals);
     for (let left = 1 + rng.below(20); left > 0 && !isDone; left--) isDone = steps.next().done === true;
   }

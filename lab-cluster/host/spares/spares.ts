@@ -80,7 +80,7 @@ export class Spares implements LabFeature {
     const goals = canHaveSpares(cluster)
       ? spareGoals(cluster, lab.options.eventsBefore ?? 0, lab.feature(LessonFeed).running?.startedAt)
       : [];
-    for (const steps = this.#pool.advance(cluster.inputs, goals); steps.next().done !== true; ) {
+    for (const steps = this.#pool.advance(cluster.inputs, goals); steps.next().done !== true;) {
       if (platform.nowMs() >= endMs) return this.#schedule(pace.paused || cluster.idle ? REST_MS.idle : REST_MS.busy);
     }
     this.#settled = { inputCount: cluster.inputs.length, followingGoal: followingGoal(cluster) };

@@ -75,7 +75,7 @@ test('a bookmark and a link are exact after two reloads, and a reset removes the
   const { fragment } = await lab.call('makeLink', { files: {}, commands: [] });
   await lab.call('goToBookmark', { id: lab.bookmarks.find(({ name }) => name === 'mine')?.id ?? 0 });
   expect([lab.cluster.traceHash, secrets()]).toEqual([traceHash, 'secret/a']);
-  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'exact' });
+  expect(await lab.call('openLink', { address: fragment })).toEqual({ type: 'replayed' });
   await (await storage.openTab(true)).saves('true');
   expect([...storage.lists].filter(([name, values]) => name.endsWith('.jsonl') && values.length > 0)).toHaveLength(1);
 });
@@ -110,9 +110,9 @@ test('continues with the records before a damaged one, and keeps a copy', async 
 
 test('leaves the records of a newer release as they are', async () => {
   const storage = new Storage();
-  storage.lists.set('state', ['{"format":2}']);
+  storage.lists.set('state', ['{"format":3}']);
   expect((await storage.openTab(true)).result).toMatchObject({ outcome: 'failed', problem: expect.stringContaining('newer version') });
-  expect(storage.records).toEqual(['{"format":2}']);
+  expect(storage.records).toEqual(['{"format":3}']);
 });
 
 test('changes nothing while a record is unreadable, until the user discards it', async () => {

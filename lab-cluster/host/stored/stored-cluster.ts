@@ -1,14 +1,23 @@
 // Opens a cluster in a browser. It sets damaged records aside, and leaves unreadable ones and those of a newer release as they are.
-import type { SavedState } from '../../index.ts';
+import { type SavedState, VolumeSum } from '../../index.ts';
+import { migrateVolumeTexts } from '../../migrations/volume-texts.ts';
 import type { Platform } from '../pace.ts';
 import type { OpenSaved } from '../saved-folder-types.ts';
 import { type NotedState, readNotes } from '../saved-notes.ts';
 import { historyOf, StateSum } from '../state-sum.ts';
 import { isStorageBlocked, isStorageFull, type RecordFolder, storageProblem } from './record-folder.ts';
 import { openStoredPast, readStoredPast } from './stored-past.ts';
-import { FORMAT, STATE, type StoredBatch, StoredState } from './stored-state.ts';
+import { FORMAT, STATE, type StoredBatch, type StoredRecord, StoredState } from './stored-state.ts';
+
+/** Format 1 has its volumes among the texts. */
+const FORMATS = [1, FORMAT];
 
 class NewerRecords extends Error {}
+
+interface IntactPart {
+  readonly batches: readonly StoredBatch[];
+  readonly volumes: SavedState['volumes'];
+}
 
 /** `hold` returns undefined if another tab uses the folder. */
 export function storedClusters(hold: (dir: string) => Promise<RecordFolder | undefined>, platform: Platform): OpenSaved {
@@ -18,8 +27,8 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
       folder = await hold(dir);
       if (folder === undefined) return { result: { outcome: 'held', problem: 'another tab is using the saved cluster' } };
       const records = await folder.read(STATE);
-      const batches = intactBatches(records);
-      const kept = afresh ? undefined : sumOf(batches);
+      const intact = intactPart(records);
+      const kept = afresh ? undefined : sumOf(intact);
       const stored = await readStoredPast(folder);
       const unreadable = [...records, ...(kept ? [...stored.values()].flat() : [])].find((record) => record instanceof Error);
       if (unreadable !== undefined && !afresh && !discardsUnreadable) {
@@ -29,7 +38,7 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
           ...(kept && { kept }),
         };
       }
-      const isDamaged = !afresh && batches.length < records.length;
+      const isDamaged = !afresh && (intact.batches.at(-1)?.batch ?? -1) + 1 < records.length;
       if (isDamaged) await folder.write([{ name: 'damaged state', from: 0, values: records.map(String) }]);
       if (kept === undefined && records.length > 0) await folder.write([{ name: STATE, from: 0, values: [] }]);
       const outcome = kept === undefined ? 'A new cluster starts.' : 'It continues with what was saved before the damage.';
@@ -51,34 +60,41 @@ export function storedClusters(hold: (dir: string) => Promise<RecordFolder | und
   };
 }
 
-/** The batches before the first damaged or missing one. */
-function intactBatches(records: readonly unknown[]): readonly StoredBatch[] {
+/** The saves before the first damaged or missing record. */
+function intactPart(records: readonly unknown[]): IntactPart {
   const batches: StoredBatch[] = [];
-  for (const record of records) {
-    let batch: Partial<StoredBatch> | null;
+  const sum = new VolumeSum();
+  for (const [index, text] of records.entries()) {
     try {
-      batch = JSON.parse(String(record)) as Partial<StoredBatch> | null;
-    } catch {
+      const record = JSON.parse(String(text)) as Partial<StoredRecord>;
+      if (record.format !== undefined && !FORMATS.includes(record.format)) throw new NewerRecords(`format ${record.format}`);
+      if (record.batch !== index) break;
+      if ('change' in record) sum.add(record.change);
+      else if (!('etcd' in record) || !Array.isArray(record.etcd?.keys)) break;
+      else {
+        batches.push(record as StoredBatch);
+        sum.commit();
+      }
+    } catch (error) {
+      if (error instanceof NewerRecords) throw error;
       break;
     }
-    if (batch?.format !== undefined && batch.format !== FORMAT) throw new NewerRecords(`format ${batch.format}`);
-    if (batch?.batch !== batches.length || !Array.isArray(batch.etcd?.keys)) break;
-    batches.push(batch as StoredBatch);
   }
-  return batches;
+  return { batches, volumes: sum.volumes };
 }
 
-function sumOf(batches: readonly StoredBatch[]): NotedState | undefined {
+function sumOf({ batches, volumes }: IntactPart): NotedState | undefined {
   const last = batches.at(-1);
   if (last === undefined) return undefined;
   const sum = new StateSum();
   for (const { etcd } of batches) sum.add(etcd.keys, etcd);
   const history = historyOf(batches.map(({ etcd }) => ({ ...etcd, keys: etcd.history?.versions ?? [] })));
   const { revision, term, index, leases } = last.etcd;
+  const files = batches.findLast((batch) => batch.files !== undefined)?.files ?? {};
   const state: SavedState = {
     timeUs: last.timeUs,
     starts: last.starts,
-    files: batches.findLast(({ files }) => files !== undefined)?.files ?? {},
+    ...(last.format === 1 ? migrateVolumeTexts({ files }) : { files, volumes }),
     etcd: { revision, term, index, leases, whole: true, keys: sum.present, ...(history && { history }) },
   };
   const kept = readNotes(state, {});

@@ -1,7 +1,7 @@
 // Keeps the bookmarks and timelines of a cluster in a browser's storage. They are also in memory, because a replay cannot wait for a read.
-import { parseTaggedJson, type SavedState } from '../../index.ts';
+import { type PackedState, packState, parseTaggedJson, unpackState } from '../../index.ts';
 import { PastFolder, type PastFolderOptions } from '../past/past-folder.ts';
-import { FORMAT, type PastIndex, type PastStore, timelineOf, type TimelineRecord } from '../past/past-store.ts';
+import { FORMATS, type PastIndex, type PastStore, timelineOf, type TimelineRecord } from '../past/past-store.ts';
 import { readNotes } from '../saved-notes.ts';
 import { type RecordFolder, storageProblem } from './record-folder.ts';
 
@@ -31,7 +31,7 @@ export async function openStoredPast(
   try {
     const [text] = options.continued === undefined || lost.includes(INDEX) ? [] : texts(INDEX);
     const index = text === undefined ? undefined : (JSON.parse(text) as PastIndex);
-    if (index !== undefined && index.format !== FORMAT) throw new Error(`another version has saved them in format ${index.format}`);
+    if (index !== undefined && !FORMATS.includes(index.format)) throw new Error(`another version has saved them in format ${index.format}`);
     if (index === undefined) await folder.write([{ name: INDEX, from: 0, values: [] }]);
     if (lost.length > 0)
       await folder.write([...lost.map((name) => ({ name, from: 0, values: [] })), { name: NAMES, from: 0, values: names }]);
@@ -60,7 +60,7 @@ function createStore(folder: RecordFolder, files: Map<string, readonly string[]>
     maxBytes: MAX_BYTES,
     sizes: () => Promise.resolve([...files].map(([name, lines]) => [name, sizeOf(lines)])),
     writeLines,
-    writeState: (name, state) => writeLines(name, [JSON.stringify(state)], 'replace'),
+    writeState: (name, state) => writeLines(name, [JSON.stringify(packState(state))], 'replace'),
     writeIndex: (text) => write([{ name: INDEX, from: 0, values: [text] }]),
     async remove(name) {
       await write([
@@ -70,9 +70,12 @@ function createStore(folder: RecordFolder, files: Map<string, readonly string[]>
       files.delete(name);
     },
     readState(name) {
-      const kept = readNotes(JSON.parse(files.get(name)?.[0] ?? lost()) as SavedState, {});
+      const kept = readNotes(unpackState(JSON.parse(files.get(name)?.[0] ?? lost()) as PackedState), {});
       if (typeof kept === 'string') throw new Error(`a newer version of kubelab has saved it (${kept})`);
       return kept;
+    },
+    *readRecords(name) {
+      for (const line of files.get(name) ?? lost()) yield JSON.parse(line);
     },
     readTimeline: (name) => timelineOf((files.get(name) ?? []).map((line) => parseTaggedJson(line) as TimelineRecord)) ?? lost(),
   };

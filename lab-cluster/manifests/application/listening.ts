@@ -135,13 +135,10 @@ function readListening(container: Container, settings: ContainerSettings, around
   const declared = declaredPorts(container);
   // A variable may exist only as a part of another one. The program then need not read it.
   const isPart = declared.length === 0 && container.env?.some(({ value }) => value?.includes('$(PORT)')) === true;
-  // A probe proves a port, and a declaration does not.
-  const isMoved =
-    told !== undefined &&
-    !isPart &&
-    declared.length <= 1 &&
-    !declared.includes(told) &&
-    declaredPorts({ ...container, ports: [] }).length === 0;
+  // Several programs may share a ConfigMap, so its variable says less than a probe that agrees with the declaration.
+  const isProbed = declaredPorts({ ...container, ports: [] }).length > 0;
+  const isOwn = container.env?.some(({ value }) => value === String(told)) === true;
+  const isMoved = told !== undefined && !isPart && declared.length <= 1 && !declared.includes(told) && (isOwn || !isProbed);
   const unknown = {
     program: { container: container.name },
     ports: isMoved ? [told] : declared,

@@ -62,7 +62,7 @@ interface Credential extends Pick<Setting, 'text' | 'path'> {
   readonly isStated: boolean;
 }
 
-/** Undefined if none of the `servers` behind the address is such a database, or if kubelab has made up a part of the login. */
+/** Undefined if none of the `servers` behind the address is such a database, or if kubelab has made up what decides the login. */
 export function loginAt(client: Workload, address: Address, servers: readonly Workload[], around: Surroundings): ClientLogin | undefined {
   const placed = client.containers.find((each) =>
     addressesOf(client, each, around).some(({ setting }) => isSame(setting, address.setting)),
@@ -76,10 +76,16 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
   const read = (part: LoginPart): Credential | undefined => inAddress(address, part) ?? inVariables(settings, address, part, product);
   const [user, password, name] = [read('user'), read('password'), read('database')];
   const texts = [user, password, name].flatMap((each) => each?.text ?? []);
-  const isMadeUp = (setting: Setting): boolean => isInvented(setting) && texts.includes(setting.text);
+  // If both sides read the password from one key, its value doesn't matter, and the user's name can still be wrong.
+  const shared = [...settings.variables.values()].find((each) => isInvented(each) && each.text === password?.text);
+  const isShared = ({ source }: Setting): boolean =>
+    source !== undefined && source.object === shared?.source?.object && source.key === shared.source.key;
+  const sharesPassword = [...database.settings.variables.values()].some(isShared);
+  const isOwnGuess = (setting: Setting): boolean => isInvented(setting) && !(sharesPassword && isShared(setting));
+  const isMadeUp = (setting: Setting): boolean => isOwnGuess(setting) && texts.includes(setting.text);
   if (texts.some(isUnresolved) || [...settings.variables.values()].some(isMadeUp)) return undefined;
   const isUnknown = ([name, setting]: readonly [string, Setting]): boolean =>
-    isInvented(setting) || (isUnresolved(setting.text) && Object.values(LOGIN_NAMES).some((pattern) => pattern.test(name)));
+    isOwnGuess(setting) || (isUnresolved(setting.text) && Object.values(LOGIN_NAMES).some((pattern) => pattern.test(name)));
   if ([...database.settings.variables].some(isUnknown)) return undefined;
   const login = {
     product,
@@ -88,7 +94,9 @@ export function loginAt(client: Workload, address: Address, servers: readonly Wo
     // PostgreSQL would take the name of the user, but the program may name a database in its code.
     database: name?.text ?? (product === 'PostgreSQL' ? 'postgres' : ''),
   };
-  const evidence = hasUnreadAccounts(database) ? 'guessed' : evidenceOf({ user, password }, address, settings, product);
+  const found = hasUnreadAccounts(database) ? 'guessed' : evidenceOf({ user, password }, address, settings, product);
+  // A database whose Secret comes from elsewhere may have further accounts.
+  const evidence = sharesPassword && found === 'stated' ? 'likely' : found;
   return { login, evidence, hasUser: user !== undefined || product === 'Redis', path: password?.path ?? address.setting.path };
 }
 

@@ -72,6 +72,12 @@ export interface Mistake {
   readonly repair: Repair;
   /** The same manifest works on a cluster with another controller or driver. */
   readonly isOfCluster?: true;
+  /** An object that the model hasn't seen would remove it, such as the Secret that it misses, or a LimitRange with defaults. */
+  readonly restsOnAbsence?: boolean;
+  /** The missing object's name has more or fewer words than that of an existing one. That's only a weak sign of a slip. */
+  readonly hasLooseMatch?: true;
+  /** It happens on a cloud's disk, which belongs to root and has lost+found, but not in a plain folder. */
+  readonly restsOnDisk?: boolean;
   /** The object at the other end: the workload that a selector probably meant, or the Service that a call does not reach. */
   readonly other?: KubeObject | undefined;
   readonly note?: Note | undefined;
@@ -142,6 +148,8 @@ export type AssumptionName =
   | 'built-image'
   | 'unknown-program'
   | 'unknown-files'
+  | 'undescribed-tag'
+  | 'made-up-answer'
   | 'ignored-setting'
   | 'unsimulated-data'
   | 'only-stored'

@@ -81,6 +81,7 @@ export function namedLink(need: Need, absence: Absence | 'optional', around: Sur
     state,
     stopsPod,
     about: [kind, need.wants.namespace, name],
+    ...(found.near?.likeness === 'affix' && { hasLooseMatch: true }),
     ...causes.absent({ own, kind, name, found, near, chosen, fallback, need }),
     other: near && around.named({ ...need.wants, name: near.name })[0],
   });
@@ -125,7 +126,13 @@ export function brokenLink(need: Need, fault: Fault, targets: readonly KubeObjec
     ...need,
     targets,
     state: 'broken',
-    mistake: mistakeOf({ object: need.from, path: need.path, evidence: [need.wants.name, need.part], ...fault }),
+    mistake: mistakeOf({
+      object: need.from,
+      path: need.path,
+      evidence: [need.wants.name, need.part],
+      restsOnAbsence: targets.length === 0,
+      ...fault,
+    }),
   };
 }
 

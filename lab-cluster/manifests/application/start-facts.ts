@@ -113,6 +113,7 @@ function mountOf(written: VolumeMount, index: number, place: Place): ManifestMou
     isShared: (file) => (isKnown ? settings.files.has(file) && (fsGroup !== undefined || hasSharedMode(volume)) : isOpenedToGroup(file)),
     exists: (file) => (isKnown ? [path, ...settings.files.keys()].some((each) => isWithin(each, file)) : undefined),
     read: (file) => (isKnown ? (settings.files.get(file)?.text ?? '') : undefined),
+    filePaths: () => (isKnown ? [...settings.files.keys()].filter((file) => isWithin(file, path)) : []),
     dataAt: (folder) => ({
       isNew: isPrepared ? undefined : isEmptyDir || 'likely',
       isLocked: replicas > 1 && template === undefined && volume?.persistentVolumeClaim !== undefined && !written.subPathExpr,

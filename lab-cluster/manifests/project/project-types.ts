@@ -103,7 +103,7 @@ export interface Project {
   readonly choice: ReleaseChoice;
   readonly definitions: Definitions;
   /** Of all applications. The first call of `definitions` builds them. */
-  images(): { readonly matches: readonly ImageMatch[]; readonly definitions: () => readonly ImageDefinition[] };
+  images(): ProjectImages;
   /** Of the applications that are no alternative. A caller that has their model saves reading them again. */
   needs(model?: Application): readonly Need[];
   /** The same project with only these applications, and their images and needs. */
@@ -283,6 +283,14 @@ export interface LeftOut {
   readonly message?: string;
   /** What `check` makes of it. Absent if the files are right as they are. */
   readonly report?: 'unchecked' | 'warning';
+}
+
+export interface ProjectImages {
+  readonly matches: readonly ImageMatch[];
+  /** The files that decide how an image starts, apart from its program's code. */
+  readonly settingFiles: (match: ImageMatch) => readonly string[];
+  /** One for each match, for a catalogue or a cluster. The first call builds them. */
+  readonly definitions: () => readonly ImageDefinition[];
 }
 
 /** An image of the manifests that a Dockerfile of the project builds. */

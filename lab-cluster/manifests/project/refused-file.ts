@@ -1,5 +1,5 @@
 // Explains a file that a parser, a tool or the API server has refused: first the validator's line and fix, then the original error.
-import { UNREAD_VALUE } from '../../base/text/quoted-input.ts';
+import { withoutUnreadValues } from '../../base/text/quoted-input.ts';
 import { checkManifest } from '../../api/check-manifest.ts';
 import { type Path, printPath, valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Release as Kubernetes } from '../../api/shared/releases/release.ts';
@@ -70,15 +70,17 @@ export function explainRefusal(refusal: Refusal, release: Release, definitions: 
 /** It names neither the place nor the object, which each screen shows in its own way. */
 export function refusalText(refused: RefusedFile): string {
   // The parser quotes a value that it cannot read, which may be a password.
-  return wholeText(refused).replace(UNREAD_VALUE, '***');
+  return withoutUnreadValues(wholeText(refused));
 }
 
 /** The same text in two parts, for a screen that folds the original error away. That part is empty if it would add nothing. */
 export function refusalParts(refused: RefusedFile): { readonly sentence: string; readonly original: string } {
   const [problem] = refused.problems;
   if (problem === undefined) return { sentence: refusalText(refused), original: '' };
-  const hidden = (text: string): string => text.replace(UNREAD_VALUE, '***');
-  return { sentence: hidden(problem.sentence), original: wholeText(refused) === problem.sentence ? '' : hidden(refused.original) };
+  return {
+    sentence: withoutUnreadValues(problem.sentence),
+    original: wholeText(refused) === problem.sentence ? '' : withoutUnreadValues(refused.original),
+  };
 }
 
 function wholeText({ problems: [problem], original }: RefusedFile): string {

@@ -21,7 +21,7 @@ export function readText(file: string): string {
 /** Reads a pipe or device, whose size is not known. Undefined if it is too large. */
 function readStream(descriptor: number): Uint8Array | undefined {
   const bytes = Buffer.allocUnsafe(MAX_FILE_BYTES + 1);
-  for (let length = 0; length < bytes.length; ) {
+  for (let length = 0; length < bytes.length;) {
     const count = readPart(descriptor, bytes.subarray(length));
     if (count === 0) return bytes.subarray(0, length);
     length += count;

@@ -8,9 +8,7 @@ export type Hue = 0 | Look['colour'];
 export type Role = keyof typeof ROLE_COLOURS;
 
 export type Ink =
-  | keyof ReturnType<typeof plainInks>
-  | `${keyof ReturnType<typeof hueInks>}${Hue}`
-  | `${Role}${keyof ReturnType<typeof roleInks>}`;
+  keyof ReturnType<typeof plainInks> | `${keyof ReturnType<typeof hueInks>}${Hue}` | `${Role}${keyof ReturnType<typeof roleInks>}`;
 
 export interface Theme {
   readonly isLight: boolean;

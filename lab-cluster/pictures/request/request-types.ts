@@ -38,8 +38,6 @@ export interface RequestClient {
   readonly pod?: PathPod | undefined;
   readonly node?: string | undefined;
   readonly exitCode?: number | undefined;
-  /** The simulated ping has printed a reply, although its packet was lost. */
-  readonly hasFalseReply?: boolean;
 }
 
 /** One connection, or a look-up that led to none. */

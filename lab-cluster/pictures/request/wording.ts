@@ -92,7 +92,6 @@ export function receivedWords({ calls: [{ answer, protocol }], client }: Request
   readonly result: string;
   readonly remark: string;
 } {
-  if (client.hasFalseReply) return { result: 'Simulated reply', remark: 'a real ping gets none' };
   const { kind, status, firstLine, tookUs } = answer;
   const whole = kind === 'refused' && protocol === 'icmp' ? 'Unreachable' : ANSWERS[kind].whole;
   const result = status !== undefined && kind === 'assumed' ? `≈ ${status}` : (status ?? whole);

@@ -20,7 +20,7 @@ const host: LabHost = new LabHost((message) => void ('event' in message || calls
 /** The learner reads, until the thread has nothing left to do. */
 async function rest(): Promise<void> {
   await sleep(1_100);
-  for (let isBusy = true; isBusy; ) {
+  for (let isBusy = true; isBusy;) {
     const before = performance.eventLoopUtilization();
     await sleep(200);
     isBusy = performance.eventLoopUtilization(before).utilization > 0.1;

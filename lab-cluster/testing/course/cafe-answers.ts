@@ -183,7 +183,7 @@ export const cafeAnswers: readonly CafeAnswer[] = [
   ]),
   wrong(7, 'a request for thousandths of a byte', 'at least 16Mi', [WEB, 'memory: 64Mi', 'memory: 64m']),
   wrong(7, 'too much CPU', 'request 1300m CPU', [WEB, '100m', '500m']),
-  wrong(7, 'a late liveness probe of a wrong port', 'Liveness probe failed', [
+  wrong(7, 'a late liveness probe of a wrong port', 'the probe checks port 8080', [
     API,
     /periodSeconds: 5.*initialDelaySeconds: 10/s,
     'periodSeconds: 10\n          livenessProbe: { httpGet: { path: /healthz, port: 8080 }, initialDelaySeconds: 60 }',

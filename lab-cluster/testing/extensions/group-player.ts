@@ -83,7 +83,7 @@ export class GroupPlayer {
   async #request(entry: Entry, request: RecordedRequest): Promise<Comparison> {
     const { until = {}, pick } = entry;
     let answer = await this.#target.send(request);
-    for (let waitedMs = 0; !isMet(until, answer) && waitedMs < (until.maxMs ?? UNTIL_MS); ) {
+    for (let waitedMs = 0; !isMet(until, answer) && waitedMs < (until.maxMs ?? UNTIL_MS);) {
       const ms = Math.min(MAX_RETRY_MS, Math.max(20, waitedMs));
       await this.#target.wait(ms);
       waitedMs += ms;

@@ -4,6 +4,7 @@ import type { LessonFolder } from '../../features/course/lesson.ts';
 import type { LessonState } from '../../features/course/lesson-state.ts';
 import { seenText, writeHandIn } from '../../features/hand-in/hand-in-file.ts';
 import { readWork } from '../../features/hand-in/read-work.ts';
+import type { ImportedWork } from '../../host/methods/start-lesson.ts';
 import type { RecordFolder } from '../../host/stored/record-folder.ts';
 import { storedClusters } from '../../host/stored/stored-cluster.ts';
 import { HostedLab } from '../fixtures/hosted-lab.ts';
@@ -46,6 +47,13 @@ export class Learner {
     await this.#openWindow({ afresh: false });
   }
 
+  /** Continues on another computer, from the recorded work alone. */
+  async move(): Promise<void> {
+    const work = await this.lab.ask('lessonWork', null);
+    if ('problem' in work) throw new Error(work.problem);
+    await this.#openWindow({ afresh: true, imported: { work: work.text } });
+  }
+
   async skip(): Promise<void> {
     this.#skipped.set(this.state.current, this.seen[this.state.current] ?? '');
     await this.#write((await this.lab.ask('skipTask', {})).files);
@@ -66,7 +74,7 @@ export class Learner {
     return writeHandIn({ name: this.#name, savedMs, step, seed: 1, hints, seen: this.seen, files: {}, parts });
   }
 
-  async #openWindow({ afresh }: { readonly afresh: boolean }): Promise<void> {
+  async #openWindow({ afresh, imported }: { readonly afresh: boolean; readonly imported?: ImportedWork }): Promise<void> {
     const lists = this.#lists;
     const records: RecordFolder = {
       read: async (name) => lists.get(name) ?? [],
@@ -84,7 +92,7 @@ export class Learner {
     this.lab = lab;
     lab.platform.sleptMs = sleptMs;
     await lab.ask('keep', { dir: 'lesson', holder: 'test', afresh });
-    await lab.ask('startLesson', { folder: this.#folder, options: { timeOfDay: true } });
+    await lab.ask('startLesson', { folder: this.#folder, options: { timeOfDay: true }, ...(imported && { imported }) });
     await lab.call('openTerminal', { terminal: 1, columns: 160, rows: 30, history: [], editor: 'terminal' }, TURN_MS);
   }
 

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeLine, encodeBatch, type StateRecord } from '../../host/node/disk/state-format.ts';
 import type { SavedKey } from '../../host/state-sum.ts';
-import { linesOf } from '../../host/node/disk/state-lines.ts';
+import { linesOfFile } from '../../host/node/disk/state-lines.ts';
 import type { Rng } from '../../base/sim/sim.ts';
 import type { KnownObjects, NumberedObject } from './known-objects.ts';
 
@@ -15,7 +15,7 @@ const OWN_KEYS = '/registry/configmaps/default/client-';
 export function damageTail(file: string, how: 'torn' | 'flipped', known: KnownObjects, rng: Rng): 'written' | 'added' | undefined {
   const content = readFileSync(file);
   const batch: { readonly offset: number; readonly record: StateRecord }[] = [];
-  for (const { offset, bytes } of [...linesOf(content)].slice(1).reverse()) {
+  for (const { offset, bytes } of [...linesOfFile(file)].slice(1).reverse()) {
     const record = decodeLine(bytes) as StateRecord | undefined;
     // The kill has torn the file itself.
     if (record === undefined || (batch.length === 0 && (record.more === true || content.at(-1) !== 0x0a))) return undefined;
@@ -24,7 +24,7 @@ export function damageTail(file: string, how: 'torn' | 'flipped', known: KnownOb
   }
   const [first] = batch;
   if (first === undefined) return undefined;
-  const own = batch.flatMap(({ record }) => record.keys).filter(({ key }) => key.startsWith(OWN_KEYS));
+  const own = batch.flatMap(({ record }) => record.keys ?? []).filter(({ key }) => key.startsWith(OWN_KEYS));
   const isUnseen = first.record.batch > 1 && own.length > 0 && own.every((key) => isPending(key, known));
   const intact = isUnseen ? content.subarray(0, first.offset) : content;
   const tail = isUnseen ? Buffer.from(content.subarray(first.offset)) : nextBatch(first.record);

@@ -14,7 +14,7 @@ import type { Send, Started, Starting, Target } from './targets.ts';
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 const CLIENTS = 4;
 const NAMES_A_CLIENT = 6;
-const OLD_STATE = 'lab-cluster/testing/testdata/state-format-1.jsonl';
+const OLD_STATE = 'lab-cluster/migrations/testdata/state-format-1.jsonl';
 
 export class KillRun {
   readonly faults: string[] = [];

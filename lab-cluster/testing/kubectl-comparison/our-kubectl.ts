@@ -41,9 +41,9 @@ export function runOurKubectl(group: Group, dateMs: number): readonly OurAnswer[
   });
 }
 
-/** The cluster as the first command finds it. The recorded answers have the generated names of this generation. */
+/** The cluster as the first command finds it. The recorded answers have its generated names. */
 export function preparedCluster({ kubernetes, addons = true, files = {}, setup }: Group): Cluster {
-  const cluster = bootedCluster({ kubernetes, addons, generation: 1 });
+  const cluster = bootedCluster({ kubernetes, addons });
   if (setup !== undefined) {
     const { exitCode, stderr } = new ScriptRunner(cluster, { files }).run(`set -e\n${setup}`);
     invariant(exitCode === 0, () => `the setup failed: ${stderr}`);

@@ -28,7 +28,7 @@ export function play(lab: PodBoxLab, name: string, { spec, forS, deleteS = Infin
   lab.run(apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec })));
   // The lanes show only the latest incident.
   const histories: PodHistory[] = [];
-  for (let nowS = 0; nowS < forS; ) {
+  for (let nowS = 0; nowS < forS;) {
     const nextS = Math.min(nowS + LOOK_S, nowS < deleteS ? deleteS : forS, forS);
     lab.run(`sleep ${nextS - nowS}`);
     histories.push(lab.box().history);

@@ -82,18 +82,6 @@ test.each(Object.entries(scenarios))('the lanes agree with a real kubelet: %s', 
   expect(differences(play(warmLab(), name, scenario), scenario)).toEqual([]);
 });
 
-test('histories of generation 3 keep their differences', () => {
-  const lab = warmLab({ generation: 3 });
-  const agreeing = Object.entries(scenarios).filter(([name, each]) => differences(play(lab, name, each), each).length === 0);
-  expect(agreeing.map(([name]) => name)).toEqual([
-    'crash-back-off',
-    'pull-back-off',
-    'slow-post-start',
-    'ignored-sigterm',
-    'long-pre-stop',
-  ]);
-});
-
 test('the box announces each probe for the time at which it then comes', () => {
   const lab = warmLab();
   const probe = { exec: { command: ['true'] }, initialDelaySeconds: 13 };

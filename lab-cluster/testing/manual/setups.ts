@@ -105,7 +105,7 @@ sleep 30`,
     instead: { 'kubelab fault report': 'sleep 340; kubelab fault report' },
   },
   'gateway.md': { script: server('shop', 'ClusterIP'), instead: { ...OUTSIDE, curl: 'curl --fail' } },
-  'keys.md': { copies: { 'demo.kubelab': 'lab-cluster/testing/testdata/format-1.kubelab' } },
+  'keys.md': { copies: { 'demo.kubelab': 'lab-cluster/migrations/testdata/format-1.kubelab' } },
   'network.md': {
     script:
       'kubectl run client --image=busybox -- sleep infinity\nkubectl run web-0 --image=hashicorp/http-echo -- -text=hello -listen=:8080',

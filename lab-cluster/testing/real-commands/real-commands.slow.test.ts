@@ -45,7 +45,7 @@ test('kubectl and helm know the flags that their help hides', () => {
 function forgottenIn(line: string, prefix: string): readonly string[] {
   const [command = '', ...all] = line.split(/ (?=-)/);
   const forgotten: string[] = [];
-  for (let flags = all; ; ) {
+  for (let flags = all; ;) {
     // 0 is a valid text, number and duration.
     const { output, exitCode } = runner.run(`${prefix}${command} ${flags.join(' ').replaceAll('=', '=0')} --help`);
     // A program that lacks a subcommand may print the help of the command above it.

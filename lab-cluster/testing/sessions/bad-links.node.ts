@@ -19,7 +19,7 @@ export const unreadableLinks: readonly BadLink[] = [
   ['a cut end', good.slice(0, -5), 'damaged or incomplete'],
   ['a changed letter', `${good.slice(0, 40)}${good[40] === 'A' ? 'B' : 'A'}${good.slice(41)}`, 'damaged or incomplete'],
   ['markup as its content', 'link=<img/src/onerror=alert(1)>', 'not a kubelab link'],
-  ['a later format', good.replace('1.', '4.'), 'format 4'],
+  ['a later format', good.replace('1.', '5.'), 'format 5'],
   ['a copy of a terabyte', linkWith('0 1000000000000 0\n\n').replace('1.', '3.'), 'more than 16 MiB'],
   ['1,001 faults', linkWith({ result: { state: { timeUs: 0 }, faults: times(1001, () => 0) } }), 'at most 1000'],
   ['no JSON', linkWith('{'), 'damaged'],
@@ -58,7 +58,7 @@ export const linksThatDoNotRun: readonly BadLink[] = [
   ['an empty request', withInputs([[1, 1, { type: 'api' }]]), 'history does not run'],
   ['an input after its instant', withInputs([[1, 1e15, { type: 'clock' }]]), 'before its instant'],
   ['a damaged result', linkWith({ result: { dateMs: 0, state: { timeUs: 0 }, faults: [1] } }), 'result.faults[0] must be'],
-  ['a damaged state', linkWith({ instantUs: 1, history: { start: { timeUs: 0 }, inputs: [] } }), 'history.start.starts must be'],
+  ['a damaged state', linkWith({ instantUs: 1, history: { start: { timeUs: 0 }, inputs: [] } }), 'result.state.starts must be'],
   [
     'added nodes',
     withInputs(times(60, (index) => [1, 1, { type: 'worker', change: 'add', node: `node-${index + 2}` }])),

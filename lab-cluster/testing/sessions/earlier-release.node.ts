@@ -1,7 +1,9 @@
 // Reads the samples of what earlier releases have saved. Never write them again: users have data of this form.
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { brotliDecompressSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync } from 'node:zlib';
+
+const SAMPLES = path.join(import.meta.dirname, '../../migrations/testdata');
 
 /** The two databases of the web app. The bytes of files are written as text. */
 interface BrowserStorage {
@@ -9,8 +11,53 @@ interface BrowserStorage {
   readonly page: readonly { readonly key: string; readonly value: { readonly bytes?: string } }[];
 }
 
+/** What the release that wrote a history showed at one moment of it. */
+export interface ShownMoment {
+  readonly timeUs: number;
+  /** From `fingerprintOf`. */
+  readonly fingerprint: string;
+  /** The kinds of the active faults. */
+  readonly faults: readonly string[];
+  /** The UID of each object by its key in etcd, without Events and Leases. */
+  readonly objects: Readonly<Record<string, string>>;
+  /**
+   * The commands that succeeded, in the order in which they ran: `rows`, `volumeFile`, `emptyDirFile`, `containerFile`, `nodeFile`,
+   * `redisKey`, `crashLog`, `restarts`, `pods`, `ingress` and `traffic`.
+   */
+  readonly printed: Readonly<Record<string, { readonly command: string; readonly output: string }>>;
+}
+
+export interface LongHistory {
+  readonly session: string;
+  /** It has the history and its result. */
+  readonly link: string;
+  readonly linkWithoutResult: string;
+  readonly linkWithoutHistory: string;
+  readonly end: ShownMoment;
+  /** By the bookmark's name, after opening the session file and continuing from that bookmark. */
+  readonly bookmarks: Readonly<Record<string, ShownMoment>>;
+}
+
+/** Histories of 0.39.0 that last up to an hour, with rollouts, a CronJob, a crash loop, an Ingress, traffic, databases and faults. */
+export function longHistories(): Readonly<Record<string, LongHistory>> {
+  return JSON.parse(sampleText('long-histories.json.br', '0.39.0')) as Record<string, LongHistory>;
+}
+
 export function samplePath(name: string, release = '0.1.0'): string {
-  return path.join(import.meta.dirname, `../testdata/saved-by-${release}`, name);
+  return path.join(SAMPLES, `saved-by-${release}`, name);
+}
+
+/** The releases that have a sample of this name. A test that runs for each of them also opens the samples that are added later. */
+export function releasesWith(name: string): readonly string[] {
+  const releases = readdirSync(SAMPLES).flatMap((folder) => /^saved-by-(.+)/.exec(folder)?.[1] ?? []);
+  return releases.filter((release) => existsSync(samplePath(name, release)));
+}
+
+/** The text of a sample. It is unpacked if its name ends in `.br` or `.gz`. */
+export function sampleText(name: string, release: string): string {
+  const bytes = readFileSync(samplePath(name, release));
+  if (name.endsWith('.br')) return brotliDecompressSync(bytes).toString();
+  return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
 }
 
 /**
@@ -18,7 +65,7 @@ export function samplePath(name: string, release = '0.1.0'): string {
  * ConfigMaps `before` and `after`. A mock exam is running, with the file `note` and the ConfigMap `of-exam`. Its start is moved to now.
  */
 export function browserStorage(release = '0.1.0'): BrowserStorage {
-  const text = brotliDecompressSync(readFileSync(samplePath('browser-storage.json.br', release))).toString();
+  const text = sampleText('browser-storage.json.br', release);
   return JSON.parse(text.replace(/(?<=\\"seed\\":1,\\"startedMs\\":)\d+/, String(Date.now()))) as BrowserStorage;
 }
 

@@ -45,7 +45,8 @@ function contentOf(object: KubeObject & { readonly status?: unknown }): string {
 export async function lostFromLink({ link, facts }: Work): Promise<readonly string[]> {
   const lab = await TypedLab.start({ workers: 1 });
   const outcome = await lab.call('openLink', { address: link });
-  if (outcome.type !== 'stored' || outcome.missing.length > 0) return [`it opens as ${JSON.stringify(outcome)}`];
+  const isWhole = outcome.type === 'stored' ? outcome.missing.length === 0 : outcome.type === 'repeated';
+  if (!isWhole) return [`it opens as ${JSON.stringify(outcome)}`];
   const hasFiles = JSON.stringify(readLink(link).files) === JSON.stringify(USER_FILES);
   return [...(hasFiles ? [] : ["the user's files"]), ...lostIn(lab, facts.at(-1)), ...lostAfterRepair(lab, facts.at(-1))];
 }

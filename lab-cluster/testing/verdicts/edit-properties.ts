@@ -4,7 +4,7 @@ import { isNode, LineCounter, parseDocument, stringify } from 'yaml';
 import type { KubeObject } from '../../api/shared/object/object.ts';
 import { isBelow, type Path, printPath, valueAt } from '../../api/shared/schema/field-path.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { type Cause, type CheckedField, chainOf } from '../../explain/judge/cause.ts';
+import { type Cause, type CheckedField, chainOf, disagreementIn } from '../../explain/judge/cause.ts';
 import { HIDDEN } from '../../explain/judge/hidden-secrets.ts';
 import type { Why } from '../../explain/judge/why.ts';
 import { triedFiles } from '../../features/try/testing.ts';
@@ -95,18 +95,18 @@ function isSameCause(one: Cause, other: Cause): boolean {
 export async function differentCausesOfTry(listed: readonly Listed[], edit: RandomEdit, kubernetes: string): Promise<readonly string[]> {
   const files = new Map(edit.after.map((object) => [`${object.kind}-${object.metadata.name}.yaml`, object]));
   const texts = Object.fromEntries([...files].map(([name, object]) => [name, [stringify(object)]]));
-  const { causes, needs } = await triedFiles({ ...texts, '.kubelab/config.yaml': [`kubernetes: "${kubernetes}"`] });
+  const { causes, needs, questions } = await triedFiles({ ...texts, '.kubelab/config.yaml': [`kubernetes: "${kubernetes}"`] });
   const fields = listed.flatMap(fieldsOf);
   const isAt = ({ file, line }: FileLine, field: Field): boolean => {
     const object = files.get(file) as KubeObject;
     return isSameObject(nameOf(object), field.object) && linesOf(object, field.path).includes(line);
   };
-  const isListed = ({ name, places, text }: TryCause): boolean =>
+  const isListed = ({ name, places, text }: Pick<TryCause, 'name' | 'places' | 'text'>): boolean =>
     listed.some(({ cause }) => rootOf(cause)?.mistake?.name === name) ||
     places.some((place) => fields.some((field) => isAt(place, field))) ||
     listed.some((each) => text.endsWith(clauseOf(each)) || isSameRefusedProbe(text, sentenceOf(each)));
   const isNeeded = needs.some(({ name }) => edit.changed.some(({ value }) => value === name));
-  if (isNeeded || causes.some(isListed)) return [];
+  if (isNeeded || [...causes, ...questions].some(isListed)) return [];
   return [`try names other causes: ${JSON.stringify(causes.map(({ text, places }) => [text, places]))}`];
 }
 
@@ -129,7 +129,8 @@ export function* wrongBlame(lab: EditedCluster, edit: RandomEdit, { card }: Trac
     return [path, ...(isCopied ? [target] : [])].map((each) => ({ object: nameOf(object), path: each }));
   });
   const blamed = [
-    ...lab.listed().flatMap(({ place }) => (place ? [['why', place] as const] : [])),
+    // Where two lines disagree, the answer names both, and blames neither.
+    ...lab.listed().flatMap(({ place, cause }) => (place && disagreementIn(cause) === undefined ? [['why', place] as const] : [])),
     ...lab
       .listed()
       .flatMap(({ since }) => since?.fields.map((path) => ['why', storedField({ ...since, path }, lab.cluster)] as const) ?? []),

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { ObjectName } from '../../manifests/application/model-types.ts';
 import type { Cluster } from '../../cluster/cluster-types.ts';
-import { probeWaits } from '../../cluster/observe/probe-watch.ts';
 import { parseArguments } from '../../command/arguments.ts';
 import { runCommand } from '../../command/run-command.ts';
 import { loadDownloads } from '../../components/network/downloads/load-downloads.ts';
 import { ScriptRunner } from '../../features/computer/script-runner.ts';
 import type { Report } from '../../features/rehearsal/rehearsal-types.ts';
+import { untilProbesHaveRun } from '../../features/runner/run.ts';
 import type { TryReport } from '../../features/try/try-types.ts';
 import type { Terminal } from '../../host/node/terminal-output.ts';
 import { bootedCluster } from '../fixtures/boot.ts';
@@ -64,7 +64,7 @@ function clusterWith(yaml: string, kubernetes: string): Cluster {
     runner.run('sleep 2; kubectl apply -f app.yaml; sleep 45');
   }
   const own = cluster.parts.application.at().around.objects.filter(({ metadata }) => metadata.namespace !== 'kube-system');
-  for (const seconds of probeWaits(cluster, own)) cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
+  for (const seconds of untilProbesHaveRun(cluster, own)) cluster.runUntil(cluster.nowUs + seconds * 1_000_000);
   return cluster;
 }
 

@@ -122,6 +122,8 @@ function hasStandIns({ tried }: Judgement): boolean {
 function* otherCauses(judgement: Judgement): Generator<string> {
   const { answers, tried, tested } = judgement;
   if (tried === undefined || hasStandIns(judgement)) return;
+  // `why` sends no request, so it only warns the caller that a policy may drop one. `test` sends one, and names the Service.
+  const foreseesDrop = answers.some(({ why }) => why.remarked?.some(({ name }) => name === 'policy-blocks-call'));
   for (const answer of answers.filter(({ object }) => object.metadata.namespace === 'shop')) {
     const { object, why } = answer;
     const title = `${object.kind}/${object.metadata.name}`;
@@ -133,7 +135,8 @@ function* otherCauses(judgement: Judgement): Generator<string> {
     if (blamed !== undefined && why.cause === undefined) yield `only try finds: ${blamed.text}`;
     if (isFailing(answer) && blamed !== undefined && tested?.outcome === 'passed') yield `test passes: ${why.text}`;
     const finding = tested?.findings.find((each) => each.cause === 'broken' && titleOf(each.object) === title);
-    if (finding !== undefined && why.cause === undefined) yield `only test finds: ${finding.because}`;
+    if (finding !== undefined && why.cause === undefined && !(object.kind === 'Service' && foreseesDrop))
+      yield `only test finds: ${finding.because}`;
     else if (finding !== undefined && titleOf(why.place?.object) === title && finding.field.join() !== why.place?.path.join())
       yield `test blames ${finding.field.join('.')}: ${why.text}`;
   }

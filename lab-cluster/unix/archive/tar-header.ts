@@ -113,7 +113,7 @@ export function readHeader(block: Bytes): Header {
 /** The fields of an extended header: lines with their length, a name and a value. */
 export function readExtended(text: Bytes): ReadonlyMap<string, Bytes> {
   const fields = new Map<string, Bytes>();
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const [, digits = '', name = ''] = /^(\d+) ([^=]*)=/.exec(text.slice(at, at + 300)) ?? [];
     const length = Number(digits);
     if (length === 0) break;

@@ -26,7 +26,7 @@ export function* deflate(input: Bytes): Generator<Bytes, void> {
 }
 
 function writeBlock(input: Bytes, start: number, end: number, seen: Int32Array, bits: BitWriter): void {
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const candidate = at + MIN_MATCH <= end ? remember(input, at, seen) : -1;
     const length = candidate < 0 || at - candidate > 32_768 ? 0 : matchLength(input, candidate, at, end);
     if (length < MIN_MATCH) {

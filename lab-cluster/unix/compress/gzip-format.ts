@@ -21,7 +21,7 @@ export function* compress(content: Bytes, deflated: Iterable<Bytes> = deflate(co
 
 /** Yields the content of all members. Throws DamagedData. */
 export function* decompress(data: Bytes): Generator<Bytes, void> {
-  for (let at = 0; at < data.length || at === 0; ) {
+  for (let at = 0; at < data.length || at === 0;) {
     // Zeros may follow the last member.
     if (at > 0 && !data.startsWith(GZIP_START, at)) return;
     const parts = inflate(data, endOfHeader(data, at));

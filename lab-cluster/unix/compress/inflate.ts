@@ -12,7 +12,7 @@ const CODE_LENGTH_ORDER = [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2
 export function* inflate(input: Bytes, start: number): Generator<Bytes, number> {
   const bits = new BitReader(input, start);
   const output = new Output();
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     isLast = bits.take(1) === 1;
     const type = bits.take(2);
     if (type === 0) yield* copyStored(bits, output);
@@ -163,7 +163,7 @@ function readTables(bits: BitReader): BlockTables {
   for (let i = 0, count = bits.take(4) + 4; i < count; i++) codeLengths[CODE_LENGTH_ORDER[i] ?? 0] = bits.take(3);
   const table = createTable(codeLengths);
   const lengths = new Uint8Array(literalCount + distanceCount);
-  for (let at = 0; at < lengths.length; ) {
+  for (let at = 0; at < lengths.length;) {
     const symbol = bits.symbol(table);
     if (symbol < 16) {
       lengths[at++] = symbol;

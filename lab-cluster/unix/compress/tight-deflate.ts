@@ -23,7 +23,7 @@ export function tightBlocks(input: Bytes): Bytes {
   // A token is a byte, or a match: its length times 2^16 plus its distance.
   let tokens: number[] = [];
   let written = '';
-  for (let at = 0, match = finder.longestAt(0); at < input.length; ) {
+  for (let at = 0, match = finder.longestAt(0); at < input.length;) {
     const next = match >>> 16 === MAX_MATCH ? 0 : finder.longestAt(at + 1);
     // A longer match at the next byte is worth one literal.
     const isMatch = match !== 0 && next >>> 16 <= match >>> 16;

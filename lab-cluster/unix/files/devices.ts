@@ -5,6 +5,10 @@ import type { Attempt } from './files.ts';
 import type { FilesUser } from './files-user.ts';
 
 const DEFAULT_READ = 65_536;
+/** Simplified: as in Linux before 5.18, a larger read of random bytes is cut short. */
+const MAX_RANDOM_READ = 32 * 1024 * 1024;
+/** A browser's worker has a small stack, which more arguments would overflow. */
+const CODES_AT_ONCE = 4096;
 
 const BYTES_PER_STEP: Readonly<Record<string, number>> = { zero: 65_536, full: 65_536, random: 1024, urandom: 1024 };
 /** So short reads stay free. */
@@ -46,18 +50,26 @@ export function openDevice(device: Bytes, rng: Rng, user: FilesUser): Attempt<Op
   return terminal === undefined ? { ok: false, error: 'ENXIO' } : { ok: true, value: terminal };
 }
 
-/** Random bytes, at most as many as one read returns. */
+/** Random bytes, at most 64 KiB. */
 export function drawBytes(rng: Rng, maxBytes: number): Bytes {
-  const codes: number[] = [];
-  for (let i = 0; i < Math.min(maxBytes, DEFAULT_READ); i++) codes.push(rng.below(256));
-  return String.fromCharCode.apply(undefined, codes);
+  return randomBytes(rng, Math.min(maxBytes, DEFAULT_READ));
+}
+
+function randomBytes(rng: Rng, count: number): Bytes {
+  const parts: Bytes[] = [];
+  for (let left = count; left > 0; left -= CODES_AT_ONCE) {
+    const codes: number[] = [];
+    for (let i = Math.min(left, CODES_AT_ONCE); i > 0; i--) codes.push(rng.below(256));
+    parts.push(String.fromCharCode.apply(undefined, codes));
+  }
+  return parts.join('');
 }
 
 function randomDevice(rng: Rng): OpenFile {
   return {
     isTerminal: false,
     *read(maxBytes = DEFAULT_READ) {
-      return drawBytes(rng, maxBytes);
+      return randomBytes(rng, Math.min(maxBytes, MAX_RANDOM_READ));
     },
     write: writeNothing,
   };

@@ -37,3 +37,8 @@ const texts: Readonly<Record<Errno, string>> = {
 export function errorText(error: Errno): string {
   return texts[error];
 }
+
+/** Whether a write has failed because the disk or the file is full. */
+export function isDiskFull(error: Errno | undefined): error is 'ENOSPC' | 'EFBIG' {
+  return error === 'ENOSPC' || error === 'EFBIG';
+}

@@ -80,4 +80,6 @@ export interface MountFacts {
   readonly isReadOnly: boolean;
   readonly sizeBytes: number;
   readonly usedBytes: number;
+  /** Less than the difference of the two if the files approach `MAX_VOLUME_BYTES`. */
+  readonly freeBytes: number;
 }

@@ -47,6 +47,10 @@ export class OpenRegularFile implements OpenFile {
       at === content.length ? content : at < content.length ? content.slice(0, at) : content + '\0'.repeat(at - content.length);
     const after = at + bytes.length < content.length ? content.slice(at + bytes.length) : '';
     const error = this.#volume.write(inode, before + bytes + after, this.#writer.nowS, this.#writer.fileMemory);
+    // Linux appends what still fits, so a program that gets this error finds the disk full.
+    const { freeBytes } = this.#volume;
+    if (error === 'ENOSPC' && at === content.length && freeBytes > 0 && freeBytes < bytes.length)
+      yield* this.write(bytes.slice(0, freeBytes));
     if (error !== undefined) return { ok: false, error };
     this.#position = at + bytes.length;
     return { ok: true, value: bytes.length };

@@ -9,7 +9,7 @@ import { type Found, type Mount, type Place, walk } from './mounts.ts';
 import { contentFile, OpenRegularFile } from './open-regular-file.ts';
 import { createNamedPipe } from '../system/pipe.ts';
 import { allows, EXECUTE, hasPower, isInGroup, isOwner, mayRemove, READ, SET_GROUP, WRITE } from './rights.ts';
-import type { Content } from './volume.ts';
+import { type Content, MAX_VOLUME_BYTES } from './volume.ts';
 
 /** What the files need of the container. */
 export interface FileHost {
@@ -246,7 +246,11 @@ export class ProcessFiles implements Files {
     return this.#host.mounts.map(({ device, source, path, type, isReadOnly, volume }) => {
       // Like a real disk, it shows what all its volumes use.
       const { maxBytes, usedBytes } = volume.disk ?? volume;
-      return { device, source, path, type, isReadOnly, sizeBytes: maxBytes, usedBytes, ...(path === '/' && this.#host.rootDisk) };
+      const facts = { device, source, path, type, isReadOnly, sizeBytes: maxBytes, usedBytes, ...(path === '/' && this.#host.rootDisk) };
+      const unusedBytes = Math.max(0, facts.sizeBytes - facts.usedBytes);
+      // Simplified: a large disk shows its real numbers until half of the simulation's limit is used, and then what can still be written.
+      const isNearLimit = volume.ownBytes >= MAX_VOLUME_BYTES / 2;
+      return { ...facts, freeBytes: isNearLimit ? Math.min(unusedBytes, volume.freeBytes) : unusedBytes };
     });
   }
 

@@ -1,5 +1,5 @@
 // Runs random operations on files, and checks that the counters of the file system stay right.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Files } from './files.ts';
 import type { Inode } from './inode.ts';
@@ -93,8 +93,8 @@ function bytesOf(volume: Volume): number {
   return [...reachable(volume).keys()].reduce((sum, inode) => sum + (inode.type === 'file' ? inode.content.length : 0), 0);
 }
 
-test('whatever happens to files, the counters of names, files and bytes are those of the files that exist', () => {
-  fc.assert(
+test('whatever happens to files, the counters of names, files and bytes are those of the files that exist', async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 40 }), (operations) => {
       const volume = new Volume();
       for (const act of operations) act(filesOn(volume));
@@ -105,8 +105,8 @@ test('whatever happens to files, the counters of names, files and bytes are thos
   );
 });
 
-test('whatever happens in a copy of an image, the image and other copies stay the same', () => {
-  fc.assert(
+test('whatever happens in a copy of an image, the image and other copies stay the same', async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 20 }), fc.array(operation, { maxLength: 20 }), (before, after) => {
       const image = new Volume();
       for (const act of before) act(filesOn(image));

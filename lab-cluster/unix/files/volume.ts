@@ -36,7 +36,8 @@ export type Content =
 
 export const ROOT = 1;
 /** A JavaScript string can have about 512 million characters. */
-const MAX_FILE_BYTES = 256 * 1024 * 1024;
+export const MAX_FILE_BYTES = 256 * 1024 * 1024;
+/** Simplified: all files are in memory, so a larger disk is also full at this size. */
 export const MAX_VOLUME_BYTES = 1024 * 1024 * 1024;
 const MAX_FILES = 200_000;
 
@@ -53,6 +54,7 @@ export class Volume {
   ownBytes = 0;
   #files: number;
   #isFrozen = false;
+  #hasLimits = true;
 
   constructor(options: VolumeOptions = {}) {
     const { base } = options;
@@ -69,6 +71,22 @@ export class Volume {
 
   get usedBytes(): number {
     return this.ownBytes + (this.#base?.usedBytes ?? 0);
+  }
+
+  /** How much more can be written. */
+  get freeBytes(): number {
+    const onDisk = this.disk === undefined ? Number.POSITIVE_INFINITY : this.disk.maxBytes - this.disk.usedBytes;
+    return Math.max(0, Math.min(Math.min(this.maxBytes, MAX_VOLUME_BYTES) - this.ownBytes, onDisk));
+  }
+
+  /** For loading saved files, which must all come back. */
+  withoutLimits(write: () => void): void {
+    this.#hasLimits = false;
+    try {
+      write();
+    } finally {
+      this.#hasLimits = true;
+    }
   }
 
   /** Gives the space on the disk back, when nothing uses the volume any more. */
@@ -138,7 +156,7 @@ export class Volume {
 
   create(folder: FolderInode, name: Bytes, content: Content, birth: Birth): Inode | Errno {
     const { uid, gid, mode, nowS } = birth;
-    if (this.#files >= this.maxFiles) return 'ENOSPC';
+    if (this.#hasLimits && this.#files >= this.maxFiles) return 'ENOSPC';
     const size = content.type === 'file' ? content.content.length : 0;
     if (!this.#hasSpace(size)) return 'ENOSPC';
     const number = this.#nextNumber++;
@@ -214,8 +232,7 @@ export class Volume {
   }
 
   #hasSpace(bytes: number): boolean {
-    if (bytes <= 0) return true;
-    return this.ownBytes + bytes <= this.maxBytes && (this.disk === undefined || this.disk.usedBytes + bytes <= this.disk.maxBytes);
+    return bytes <= this.freeBytes || !this.#hasLimits;
   }
 
   #use(bytes: number): void {

@@ -97,7 +97,7 @@ export class MessageReader {
   }
 }
 
-function parseHeader(line: Bytes): readonly [Bytes, Bytes] {
+export function parseHeader(line: Bytes): readonly [Bytes, Bytes] {
   const colon = line.indexOf(':');
   return colon < 0 ? [line.trim(), ''] : [line.slice(0, colon).trim(), line.slice(colon + 1).trim()];
 }

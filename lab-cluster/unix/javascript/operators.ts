@@ -135,7 +135,7 @@ function isHugeResult(operator: string, a: bigint, b: bigint): boolean {
 function ofBigInts(realm: Realm, operator: string, a: bigint, b: bigint): Value {
   if (b === 0n && (operator === '/' || operator === '%')) throw realm.error('RangeError', 'Division by zero');
   if ((operator === '**' || operator === '<<') && b > MAX_BITS) throw realm.error('RangeError', 'Maximum BigInt size exceeded');
-  if (isHugeResult(operator, a, b) && realm.hasSizeLimits) throw new NotSimulated('numbers with more than a million bits');
+  if (isHugeResult(operator, a, b)) throw new NotSimulated('numbers with more than a million bits');
   const results: Readonly<Record<string, () => Value>> = {
     '+': () => a + b,
     '-': () => a - b,

@@ -4,7 +4,7 @@ import { Signal as Wakeup } from '../../base/sim/task.ts';
 import type { Process } from '../program.ts';
 import type { Statement } from './syntax.ts';
 import { isTask, JsArray, JsFunction, JsObject, type JsPromise, NotSimulated, type Scope, Thrown, type Value } from './values.ts';
-import { hasSizeLimits, MAX_ITEMS, outOfMemory } from '../size-limits.ts';
+import { MAX_ITEMS, outOfMemory } from '../size-limits.ts';
 
 export type RunBody = (realm: Realm, body: readonly Statement[], scope: Scope) => Task<Value>;
 
@@ -90,13 +90,9 @@ export class Realm {
     if (OWN_MEMORY + this.#held > limitBytes) throw outOfMemory();
   }
 
-  get hasSizeLimits(): boolean {
-    return hasSizeLimits(this.process.system);
-  }
-
   /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
   checkItems(count: number): void {
-    if (count > MAX_ITEMS && this.hasSizeLimits) throw new NotSimulated('more than 10 million items');
+    if (count > MAX_ITEMS) throw new NotSimulated('more than 10 million items');
   }
 
   get memoryBytes(): number {

@@ -77,7 +77,7 @@ function* toDict({ run, given: [value], named }: Call): Task<Value> {
 
 const toItems = function* ({ run, given: [value] }: Call): Task<Value[]> {
   // A container that has no room for the numbers runs out of memory before it reaches our limit.
-  if (value instanceof Range && value.length > MAX_ITEMS && run.hasSizeLimits) run.hold(value.length * 40);
+  if (value instanceof Range && value.length > MAX_ITEMS) run.hold(value.length * 40);
   const items = value === undefined ? [] : yield* itemsOf(run, value);
   run.hold(56 + items.length * 8);
   return items;

@@ -248,7 +248,7 @@ const functions: Functions = {
   ord: (call) => BigInt(textArgument(call, 0).codePointAt(0) ?? 0),
   pow({ run, given: [base = null, exponent = null, modulus] }) {
     if (typeof modulus !== 'bigint') return binary(run, '**', base, exponent);
-    if (bitsOf(modulus) > MAX_MODULUS_BITS && run.hasSizeLimits) throw new NotSimulated(`a modulus of more than ${MAX_MODULUS_BITS} bits`);
+    if (bitsOf(modulus) > MAX_MODULUS_BITS) throw new NotSimulated(`a modulus of more than ${MAX_MODULUS_BITS} bits`);
     let [result, power, left] = [1n, BigInt(Number(base)) % modulus, BigInt(Number(exponent))];
     for (; left > 0n; left >>= 1n, power = (power * power) % modulus) if (left & 1n) result = (result * power) % modulus;
     return result;

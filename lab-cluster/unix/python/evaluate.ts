@@ -2,6 +2,7 @@
 import type { Task, Wait } from '../../base/sim/sim.ts';
 import { getAttribute, Super } from './attributes.ts';
 import { raise, typeName } from './errors.ts';
+import { FileObject } from './file-object.ts';
 import { formatValue } from './format.ts';
 import { callCarefully, type Frame, type Interpreter } from './interpreter.ts';
 import { advance, iterate, itemsOf } from './iteration.ts';
@@ -12,7 +13,7 @@ import { setName } from './names.ts';
 import { after, at, evaluateNow, isQuick } from './quick.ts';
 import type { Argument, Clause, Expression, FunctionSyntax, TextPart } from './syntax.ts';
 import { repr, textOf } from './text.ts';
-import { Dict, END, Instance, PyBytes, PyClass, PyFunction, PySet, Scope, Slice, Tuple, type Value } from './values.ts';
+import { Dict, END, Instance, Method, PyBytes, PyClass, PyFunction, PySet, Scope, Slice, Tuple, type Value } from './values.ts';
 
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
 
@@ -171,7 +172,11 @@ function* evaluateCall(run: Interpreter, node: Of<'call'>, frame: Frame): Task<V
   const { given, named } = yield* evaluateArguments(run, node.given, frame);
   frame.at = node.at;
   frame.mark = after(node.callee, node.at);
-  return yield* run.call(callee, given, named);
+  const result = yield* run.call(callee, given, named);
+  // Nothing refers to the file of `open(…).write(…)` afterwards.
+  const isOnResult = node.callee.kind === 'attribute' && node.callee.object.kind === 'call';
+  if (isOnResult && callee instanceof Method && callee.self instanceof FileObject) yield* callee.self.drop();
+  return result;
 }
 
 /** The bases of the class in which a method stands, for its own object. */

@@ -7,7 +7,8 @@ import type { Interpreter } from './interpreter.ts';
 import { itemsOf } from './iteration.ts';
 import { type Call, type Methods, numberArgument, textArgument } from './methods/methods.ts';
 import { checkEncoding } from './missing-parts.ts';
-import { checked, defineClass, systemError } from './native.ts';
+import { defineClass } from './native.ts';
+import { checked, systemError } from './system-errors.ts';
 import { Instance, PyBytes, type PyClass, PyIterator, END, type Value, plain } from './values.ts';
 
 const BUFFER = 8192;
@@ -66,6 +67,13 @@ export class FileObject extends Instance {
     const bytes = this.#output;
     this.#output = '';
     if (bytes !== '') checked(yield* this.file.write(bytes));
+  }
+
+  /** Writes what is left in the buffer, as Python does when it drops the last reference. It ignores an error then. */
+  *drop(): Task<void> {
+    const bytes = this.#output;
+    this.#output = '';
+    if (bytes !== '') yield* this.file.write(bytes);
   }
 
   *close(): Task<void> {
@@ -153,13 +161,26 @@ export function createFile(run: Interpreter, file: OpenFile, mode: string): File
   return new FileObject(type, file, mode);
 }
 
+/**
+ * The file that was last opened for writing, by its path.
+ * Simplified: references are not counted. An unclosed file is flushed when its path is opened for writing again, or when the program ends.
+ */
+const openFiles = new WeakMap<Interpreter, Map<string, FileObject>>();
+
+export function* flushOpenFiles(run: Interpreter): Task<void> {
+  for (const file of openFiles.get(run)?.values() ?? []) yield* file.drop();
+}
+
 /** The function `open`. */
-export function openFile(call: Call): Value {
+export function* openFile(call: Call): Task<Value> {
   const { run } = call;
   const path = textArgument(call, 0, 'file');
   const mode = plain(call.given[1] ?? call.named.get('mode') ?? 'r');
   if (!/^[rwax][bt+]*$/.test(mode)) raise('ValueError', `invalid mode: '${mode}'`);
+  const byPath = openFiles.get(run) ?? new Map<string, FileObject>();
+  openFiles.set(run, byPath);
   const writes = !mode.startsWith('r');
+  if (writes || mode.includes('+')) yield* byPath.get(path)?.drop() ?? [];
   const opened = run.process.files.open(toBytes(path), {
     read: /[r+]/.test(mode),
     write: writes || mode.includes('+'),
@@ -176,5 +197,6 @@ export function openFile(call: Call): Value {
   if (!file.skipsMark) file.encoding = encoding;
   file.attributes.set('name', path);
   file.attributes.set('mode', mode);
+  if (file.mayWrite) byPath.set(path, file);
   return file;
 }

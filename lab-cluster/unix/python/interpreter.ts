@@ -1,9 +1,12 @@
 // The state of a running Python program: its process, modules, output and memory. Calls functions.
 import type { Task, Wait } from '../../base/sim/sim.ts';
 import { toBytes } from '../bytes.ts';
+import { isDiskFull } from '../files/error-text.ts';
+import type { Errno } from '../open-file.ts';
 import type { Child, Process, Signal } from '../program.ts';
 import { createException, NotSimulated, type Place, PyError, raise, typeName } from './errors.ts';
 import { checkOperationIsUnreal, WatchedNames } from './missing-parts.ts';
+import { systemError } from './system-errors.ts';
 import { bindArguments } from './parameters.ts';
 import type { Span, Statement } from './syntax.ts';
 import { isException, type Runtime } from './text.ts';
@@ -28,7 +31,7 @@ import {
   Unhashable,
   type Value,
 } from './values.ts';
-import { hasSizeLimits, MAX_ITEMS, outOfMemory } from '../size-limits.ts';
+import { MAX_ITEMS, outOfMemory } from '../size-limits.ts';
 
 /** A function or module that runs. */
 export interface Frame {
@@ -143,12 +146,8 @@ export class Interpreter implements Runtime {
     if (usedBytes + bytes > limitBytes) throw outOfMemory();
   }
 
-  get hasSizeLimits(): boolean {
-    return hasSizeLimits(this.process.system);
-  }
-
   checkItems(count: number): void {
-    if (count > MAX_ITEMS && this.hasSizeLimits) throw new NotSimulated('more than 10 million items');
+    if (count > MAX_ITEMS) throw new NotSimulated('more than 10 million items');
   }
 
   /** Simplified: a text counts again for each variable and item that holds it, but not more than was ever created. */
@@ -189,9 +188,19 @@ export class Interpreter implements Runtime {
   }
 
   *flush(): Task<void> {
+    const error = yield* this.tryToFlush();
+    if (error !== undefined) throw systemError(error);
+  }
+
+  /** If the disk is full, the text stays in the buffer, and the error is returned. */
+  *tryToFlush(): Task<Errno | undefined> {
     const text = this.#output;
     this.#output = '';
-    if (text !== '') yield* this.process.print(text);
+    const error = text === '' ? undefined : yield* this.process.print(text);
+    if (!isDiskFull(error)) return undefined;
+    this.process.lostOutput = undefined;
+    if (!this.isUnbuffered && text.length <= OUTPUT_BUFFER) this.#output = text + this.#output;
+    return error;
   }
 
   callNow(callee: Value, given: readonly Value[]): Value {

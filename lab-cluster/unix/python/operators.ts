@@ -53,7 +53,7 @@ export function binary(run: Runtime, operator: string, left: Value, right: Value
   if (numbers !== undefined) {
     const [a, b] = numbers;
     if (typeof a !== 'bigint' || typeof b !== 'bigint') return ofFloats(operator, Number(a), Number(b));
-    if (isHugeResult(operator, a, b) && run.hasSizeLimits) throw tooManyBits();
+    if (isHugeResult(operator, a, b)) throw tooManyBits();
     return ofWholes(operator, a, b);
   }
   const made = ofCollections(run, operator, left, right) ?? ofObjects(run, operator, left, right);

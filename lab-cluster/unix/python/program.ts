@@ -7,12 +7,14 @@ import { readAll } from '../read-all.ts';
 import { addBuiltins } from './builtins.ts';
 import { createException, NotSimulated, PyError } from './errors.ts';
 import { runBody, runModule } from './execute.ts';
+import { flushOpenFiles } from './file-object.ts';
 import { setLibrary } from './imports.ts';
 import { Interpreter } from './interpreter.ts';
 import { library } from './library.ts';
+import { systemError } from './system-errors.ts';
 import { parsePython } from './parse.ts';
 import { runTyped } from './prompt.ts';
-import { describeError, describeSyntaxError, exitOf, isExit } from './traceback.ts';
+import { describeError, describeSyntaxError, exitOf, isExit, lastLine } from './traceback.ts';
 import { SyntaxFailure } from './tokens.ts';
 import { versionOf } from './modules/system.ts';
 import { recordError } from '../unsimulated.ts';
@@ -27,6 +29,8 @@ interface Command {
 }
 
 const WITH_VALUE = /^-[WX]$/;
+/** The exit status if the last output cannot be written. */
+const FAILED_FLUSH = 120;
 
 /** `words`: the arguments of the interpreter. */
 export function* runPython(process: Process, words: readonly string[]): Task<number> {
@@ -54,8 +58,12 @@ export function* runPython(process: Process, words: readonly string[]): Task<num
     if (!isDaemon && child.isRunning) yield* child.wait();
     else if (child.isRunning) process.system.kill(child.pid, 'KILL', process);
   }
-  yield* run.flush();
-  return run.isIncomplete ? 1 : code;
+  yield* flushOpenFiles(run);
+  const lastError = yield* run.tryToFlush();
+  if (lastError === undefined) return run.isIncomplete ? 1 : code;
+  const ignored = "Exception ignored in: <_io.TextIOWrapper name='<stdout>' mode='w' encoding='utf-8'>\n";
+  yield* process.complain(ignored + lastLine(run, systemError(lastError).value));
+  return FAILED_FLUSH;
 }
 
 function* runToEnd(run: Interpreter, { source, file }: Command, report: (error: PyError) => Task<void>): Task<number> {
@@ -64,7 +72,7 @@ function* runToEnd(run: Interpreter, { source, file }: Command, report: (error: 
     yield* runModule(run, '__main__', file, parsePython(source));
     return 0;
   } catch (error) {
-    yield* run.flush();
+    yield* run.tryToFlush();
     recordError(process, error);
     if (error instanceof SyntaxFailure) yield* process.complain(toBytes(describeSyntaxError(error, file, source)));
     else if (error instanceof NotSimulated) yield* run.reportMissing(error);

@@ -24,6 +24,16 @@ describe('Python prints and ends like the real one', () => {
   );
 });
 
+test.each([
+  ['at the end of the program', 'f = open("/tmp/a", "w"); f.write("x")', 'x'],
+  ['at once if nothing refers to it', 'import os; open("/tmp/a", "w").write("x"); os.system("cat /tmp/a")', 'xx'],
+  ['when it is opened for writing again', 'def add(s):\n f = open("/tmp/a", "a"); f.write(s)\nadd("x"); add("y")', 'xy'],
+  ['never, if the program is killed', 'import os; f = open("/tmp/a", "w"); f.write("x"); os.system(f"kill -9 {os.getpid()}")', ''],
+])('a file that is not closed is written %s', (_, code, printed) => {
+  const script = 'python3 -c "$0"; cat /tmp/a';
+  expect(runCommand(['sh', '-c', script, code], { tools: servers }).stdout).toBe(printed);
+});
+
 test('a traceback shows the lines, and marks what failed', () => {
   const { stderr } = python("def half(x):\n    return x / 0\nprint('start')\nhalf(2)\n");
   expect(stderr).toBe(`Traceback (most recent call last):

@@ -10,8 +10,7 @@ export interface Span {
 
 /** A part of an f-string: text, or a value with its format. */
 export type TextPart =
-  | string
-  | { readonly value: Expression; readonly conversion: string; readonly format: readonly TextPart[]; readonly label: string };
+  string | { readonly value: Expression; readonly conversion: string; readonly format: readonly TextPart[]; readonly label: string };
 
 export interface Argument {
   readonly value: Expression;

@@ -27,7 +27,6 @@ export interface Runtime {
   identity(value: PyObject): number;
   /** Says that a new value takes memory. */
   hold(bytes: number): void;
-  readonly hasSizeLimits: boolean;
   /** Call this before you create a collection, or go through one in a single step. It ends the program if that is too large. */
   checkItems(count: number): void;
 }

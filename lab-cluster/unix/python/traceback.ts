@@ -31,7 +31,7 @@ function describe(run: Runtime, value: Instance, places: readonly Place[], sourc
 }
 
 /** `ValueError: invalid literal` */
-function lastLine(run: Runtime, value: Instance): string {
+export function lastLine(run: Runtime, value: Instance): string {
   const name = qualified(value.type).replace(/^__main__\./, '');
   const text = textOf(run, value);
   return text === '' ? `${name}\n` : `${name}: ${text}\n`;

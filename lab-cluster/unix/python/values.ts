@@ -6,20 +6,7 @@ import type { FunctionSyntax } from './syntax.ts';
 export type Value = null | boolean | bigint | number | string | PyObject;
 
 export type PyObject =
-  | Value[]
-  | Tuple
-  | Dict
-  | PySet
-  | PyBytes
-  | PyFunction
-  | Builtin
-  | Method
-  | PyClass
-  | Instance
-  | Module
-  | PyIterator
-  | Range
-  | Slice;
+  Value[] | Tuple | Dict | PySet | PyBytes | PyFunction | Builtin | Method | PyClass | Instance | Module | PyIterator | Range | Slice;
 
 export class Tuple {
   readonly items: readonly Value[];

@@ -58,7 +58,7 @@ function* tryService(worker: Process, host: Bytes, port: number, assumedFrom: By
   const opened = yield* withDeadline(worker.system, TIMEOUT_MS, openConnection(worker, found.address, port, 'tcp', { assumedFrom }));
   if (opened === undefined) return 'no answer';
   const { system } = worker;
-  if (!opened.ok && found.address === '127.0.0.1' && system.isCorrected('UnknownSiblingPorts') && system.hasUnknownSibling())
+  if (!opened.ok && found.address === '127.0.0.1' && system.hasUnknownSibling())
     return 'not known: another container of this pod may listen there';
   if (!opened.ok) return errorText(opened.error).toLowerCase();
   opened.value.close();

@@ -6,6 +6,7 @@ import { healthyServices } from '../http/grpc-health.ts';
 import { type HttpRequest, type HttpResponse, textResponse } from '../http/server.ts';
 import type { Bytes, Process } from '../program.ts';
 import { defineServer } from '../tool.ts';
+import { writeDataFile } from './data-file.ts';
 import { runHttpServer } from './http-program.ts';
 import { optionValue } from './option-values.ts';
 
@@ -61,7 +62,9 @@ function* answer({ path, body }: HttpRequest, keys: Keys): Task<HttpResponse> {
     case '/v3/kv/deleterange': {
       const request = parsed(body);
       if (request?.key === undefined) return json({ error: 'etcdserver: key is not provided', code: 3 }, 400);
-      return json(keys.run(path.slice(7), request));
+      const result = keys.run(path.slice(7), request);
+      // Simplified: a real etcd exits when its disk is full. This one answers as if it had reached its quota.
+      return result === undefined ? json({ error: 'etcdserver: mvcc: database space exceeded', code: 8 }, 429) : json(result);
     }
     default:
       return textResponse('404 page not found\n', 404);
@@ -90,7 +93,7 @@ function parsed(body: Bytes): KeyRequest | undefined {
 class Keys {
   readonly #process: Process;
   readonly #path: Bytes;
-  readonly #values: Map<Bytes, Bytes>;
+  #values: Map<Bytes, Bytes>;
   #revision: number;
 
   constructor(process: Process, folder: Bytes) {
@@ -101,15 +104,18 @@ class Keys {
     this.#revision = 1 + this.#values.size;
   }
 
-  run(action: Bytes, { key = '', range_end: end, value = '' }: KeyRequest): object {
+  /** Undefined if a write finds the disk full. */
+  run(action: Bytes, { key = '', range_end: end, value = '' }: KeyRequest): object | undefined {
     const chosen = [...this.#values].filter(([each]) =>
       end === undefined ? each === key : latinOfBase64(each) >= latinOfBase64(key) && isBefore(each, end),
     );
-    if (action === 'put') this.#values.set(key, value);
-    else if (action === 'deleterange') for (const [each] of chosen) this.#values.delete(each);
     if (action !== 'range') {
+      const values = new Map(this.#values);
+      if (action === 'put') values.set(key, value);
+      else for (const [each] of chosen) values.delete(each);
+      if (writeDataFile(this.#process, this.#path, JSON.stringify([...values])) !== undefined) return undefined;
+      this.#values = values;
       this.#revision++;
-      this.#process.files.writeFile(this.#path, JSON.stringify([...this.#values]));
     }
     const header = {
       cluster_id: '14841639068965178418',

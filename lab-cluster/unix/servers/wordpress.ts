@@ -22,9 +22,9 @@ export const wordpress = defineServer({
 });
 
 /** Simplified: of Apache's configuration, only Listen in this file has an effect. The image enables no module for TLS. */
-function portsOf({ files, environment, system }: Process): readonly number[] {
-  const found = system.isCorrected('WordPressPorts') ? files.readFile('/etc/apache2/ports.conf') : undefined;
-  if (found?.ok !== true) return [80];
+function portsOf({ files, environment }: Process): readonly number[] {
+  const found = files.readFile('/etc/apache2/ports.conf');
+  if (!found.ok) return [80];
   const text = found.value
     .replaceAll(/<IfModule (?:mod_)?(?:ssl|gnutls)[^<]*/gi, '')
     .replaceAll(/\$\{(\w+)\}/g, (_, name: Bytes) => environment.get(name) ?? '');

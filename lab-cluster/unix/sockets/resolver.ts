@@ -16,8 +16,7 @@ export interface ResolverSettings {
 
 /** `try-again`: no server answered, or it could not ask others. */
 export type Resolved =
-  | { readonly ok: true; readonly address: Bytes; readonly name: Bytes }
-  | { readonly ok: false; readonly why: 'unknown' | 'try-again' };
+  { readonly ok: true; readonly address: Bytes; readonly name: Bytes } | { readonly ok: false; readonly why: 'unknown' | 'try-again' };
 
 export function resolverSettings({ files }: Process): ResolverSettings {
   const found = files.readFile('/etc/resolv.conf');

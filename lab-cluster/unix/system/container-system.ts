@@ -21,11 +21,10 @@ import { type FailedMount, type MountRequest, MountTable } from './mount-table.t
 import { PidNamespace } from './pid-namespace.ts';
 import { createPipe } from './pipe.ts';
 import { createProc } from './proc.ts';
-import { NEVER, type ProcessHost, RunningProcess } from './running-process.ts';
+import { NEVER, type ProcessHost, PROGRAM_MEMORY_BYTES, RunningProcess, type Sleep } from './running-process.ts';
 import { createControlGroup, createSys } from './sysfs.ts';
 import type { ShownProcess } from './proc-process.ts';
 import type { Unsimulated } from '../unsimulated.ts';
-import { hasSizeLimits } from '../size-limits.ts';
 
 export interface SystemOptions {
   readonly hostname: Bytes;
@@ -63,7 +62,6 @@ export interface SystemOptions {
   /** The list for its facts, if they must outlast it. */
   readonly unsimulated?: Unsimulated[];
   readonly gapNotes?: GapNotes;
-  readonly isCorrected?: System['isCorrected'];
   readonly hasUnknownSibling?: () => boolean;
 }
 
@@ -165,10 +163,6 @@ export class ContainerSystem implements System, ProcessHost {
     return this.cpu.limit;
   }
 
-  isCorrected(name: Parameters<System['isCorrected']>[0]): boolean {
-    return this.#options.isCorrected?.(name) ?? true;
-  }
-
   hasUnknownSibling(): boolean {
     return this.#options.hasUnknownSibling?.() ?? false;
   }
@@ -219,6 +213,12 @@ export class ContainerSystem implements System, ProcessHost {
     return outside.length === 0 ? this.#pids.all : [...this.#pids.all, ...outside].sort((a, b) => a.pid - b.pid);
   }
 
+  /** The sleeps that its own programs are in now, without those of a user's session. */
+  get sleeps(): readonly Sleep[] {
+    const running = [...this.#own].filter(({ end, isOfSession }) => !end.settled && !isOfSession);
+    return running.flatMap(({ currentSleep }) => currentSleep ?? []);
+  }
+
   process(pid: number): ShownProcess | undefined {
     return this.#pids.get(pid) ?? this.outsideProcesses.find((process) => process.pid === pid);
   }
@@ -226,7 +226,11 @@ export class ContainerSystem implements System, ProcessHost {
   get memory(): System['memory'] {
     let usedBytes = this.serverMemoryBytes + this.fileMemory.bytes;
     for (const process of this.#own) usedBytes += process.memoryBytes;
-    return { limitBytes: this.#memoryLimitBytes ?? this.machine.memoryBytes, usedBytes };
+    const limitBytes = this.#memoryLimitBytes ?? this.machine.memoryBytes;
+    // At the limit, Linux first drops the pages with the code of programs, which it can read again.
+    const codeBytes = this.#own.size * PROGRAM_MEMORY_BYTES;
+    const fits = usedBytes - codeBytes <= limitBytes;
+    return { limitBytes, usedBytes: fits ? Math.min(usedBytes, limitBytes) : usedBytes };
   }
 
   /** Changes what the container may use while it runs. Without a limit, the earlier one stays. */
@@ -255,7 +259,7 @@ export class ContainerSystem implements System, ProcessHost {
 
   openDevice(device: Bytes, user: FilesUser): Attempt<OpenFile> {
     const opened = openDevice(device, this.sim.rng, user);
-    if (!opened.ok || !hasSizeLimits(this)) return opened;
+    if (!opened.ok) return opened;
     return { ok: true, value: withReadingCost(device, opened.value, (steps) => this.current?.work(steps)) };
   }
 

@@ -1,6 +1,7 @@
 // A process of a container: runs its program as a task, and reacts to signals.
 import type { Micros, Sim, Task, Timer, Wait } from '../../base/sim/sim.ts';
 import { Promised, Signal as Wakeup } from '../../base/sim/task.ts';
+import { errorText, isDiskFull } from '../files/error-text.ts';
 import type { Attempt, Errno } from '../files/files.ts';
 import { type FileHost, ProcessFiles } from '../files/process-files.ts';
 import type { RootPowers } from '../files/rights.ts';
@@ -12,7 +13,7 @@ import { type GapNotes, noteAfter, wholePath } from './gap-notes.ts';
 import type { ShownProcess } from './proc-process.ts';
 import { codeOfSignal, endsByDefault } from './signals.ts';
 import { keepFact, type Limit, recordError, recordLimit, type Unsimulated } from '../unsimulated.ts';
-import { hasSizeLimits, isEngineLimit, outOfMemory } from '../size-limits.ts';
+import { isEngineLimit, outOfMemory } from '../size-limits.ts';
 
 /** What a process needs of its container's kernel. */
 export interface ProcessHost extends FileHost {
@@ -55,7 +56,7 @@ export interface Beginnings {
 }
 
 /** What a small program uses before it says otherwise. */
-const PROGRAM_MEMORY_BYTES = 400 * 1024;
+export const PROGRAM_MEMORY_BYTES = 400 * 1024;
 /** The CPU time to start a thread. */
 const THREAD_US = 50;
 /** The longest time for which a computation keeps its part of the CPU. */
@@ -76,6 +77,19 @@ function* reportFailure(process: Process, error: Error): Task<number> {
   if (!recordError(process, error) && exitCode === undefined) process.record({ type: 'feature', text });
   yield* process.complain(text);
   return exitCode ?? 134;
+}
+
+/** Simplified: each real program has a message and an exit status of its own for this. */
+function* reportLostOutput(process: RunningProcess, error: Errno): Task<number> {
+  yield* process.complain(`${process.command}: write error: ${errorText(error)}\n`);
+  return 1;
+}
+
+export interface Sleep {
+  /** The name of the program that sleeps. */
+  readonly command: Bytes;
+  readonly fromUs: Micros;
+  readonly untilUs: Micros;
 }
 
 type Reaction = 'ignore' | (() => void);
@@ -105,6 +119,9 @@ export class RunningProcess implements Process, ShownProcess {
   /** 0 until the process has ended. */
   exitCode = 0;
   endedBy: Signal | undefined;
+  lostOutput: Errno | undefined;
+  /** Set while it waits for a time to pass. Only observers read this. */
+  currentSleep: Sleep | undefined;
   /** It removes the ended children of others that it gets, like the first process of a pod. */
   reapsOrphans = false;
   readonly #host: ProcessHost;
@@ -213,6 +230,7 @@ export class RunningProcess implements Process, ShownProcess {
   *sleep(ms: number): Task<void> {
     if (this.#owedUs >= SLICE_US) yield* this.#waitForCpu();
     const { clock } = this.#host.sim;
+    this.currentSleep = { command: this.command, fromUs: clock.nowUs, untilUs: clock.nowUs + sleepUs(ms) };
     yield (resume) => {
       const timer = clock.after(sleepUs(ms), this.#host.background, () => resume(undefined));
       this.#timer = timer;
@@ -221,6 +239,7 @@ export class RunningProcess implements Process, ShownProcess {
         resume(undefined);
       };
     };
+    this.currentSleep = undefined;
     this.#interrupt = undefined;
     this.#timer = undefined;
   }
@@ -232,7 +251,9 @@ export class RunningProcess implements Process, ShownProcess {
   }
 
   *print(text: Bytes): Task<Errno | undefined> {
-    return yield* this.#write(1, text);
+    const error = yield* this.#write(1, text);
+    if (isDiskFull(error)) this.lostOutput = error;
+    return error;
   }
 
   *complain(text: Bytes): Task<void> {
@@ -422,6 +443,11 @@ export class RunningProcess implements Process, ShownProcess {
         value = undefined;
         continue;
       }
+      if (step.done === true && step.value === 0 && this.lostOutput !== undefined) {
+        task = reportLostOutput(this, this.lostOutput);
+        value = undefined;
+        continue;
+      }
       if (step.done === true) {
         if (this.#programs === number) this.finish(step.value & 255);
         return;
@@ -439,7 +465,7 @@ export class RunningProcess implements Process, ShownProcess {
     } catch (error) {
       // JavaScript's engine throws it for a text of more than 512 MB, and for too many nested calls.
       if (!(error instanceof RangeError)) return error instanceof Error ? error : new Error(String(error));
-      if (isEngineLimit(error) && hasSizeLimits(this.system)) return error;
+      if (isEngineLimit(error)) return error;
       this.memoryBytes = Number.POSITIVE_INFINITY;
       this.#host.memoryChanged();
       return undefined;

@@ -2,7 +2,7 @@
 import type { Task } from '../../base/sim/sim.ts';
 import type { Bytes, OpenFile } from '../program.ts';
 import type { ToolIo } from './tool-io.ts';
-import { checkWidth, hasSizeLimits } from '../size-limits.ts';
+import { checkWidth } from '../size-limits.ts';
 
 export interface DumpRange {
   readonly skip: number;
@@ -21,7 +21,7 @@ export function* dumpRows(
   print: (row: Bytes, offset: number) => void,
 ): Task<number> {
   const { skip, width, foldsRepeats } = range;
-  checkWidth(io.process.system, width);
+  checkWidth(width);
   let [buffer, offset, toSkip, left] = ['', skip, skip, range.limit];
   let last: Bytes | undefined;
   let isFolding = false;
@@ -48,7 +48,7 @@ export function* dumpRows(
       for (; at + width <= buffer.length; at += width) printRow(buffer.slice(at, at + width));
       buffer = buffer.slice(at);
       // Printing a byte takes far longer than reading it.
-      if (hasSizeLimits(io.process.system)) yield* io.process.work((at >> 16) * 1024);
+      yield* io.process.work((at >> 16) * 1024);
     }
   }
   if (buffer !== '') printRow(buffer);

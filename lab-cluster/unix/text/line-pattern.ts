@@ -46,7 +46,7 @@ function fixedPattern(pattern: Bytes, { ignoreCase, wholeWords, wholeLines }: Pa
 function regexPattern(pattern: Bytes, { kind, ignoreCase, wholeWords, wholeLines, isGnu = false }: PatternTraits): LinePattern {
   const regex = (isGnu ? compileOrFail : compileForGrep)(pattern, kind === 'extended', ignoreCase);
   const find = (line: Bytes, from: number): { readonly start: number; readonly end: number } | undefined => {
-    for (let at = from; at <= line.length; ) {
+    for (let at = from; at <= line.length;) {
       const found = regex.find(line, at);
       if (found === undefined) return undefined;
       if (wholeLines) return found.start === 0 && found.end === line.length ? found : undefined;
@@ -57,7 +57,7 @@ function regexPattern(pattern: Bytes, { kind, ignoreCase, wholeWords, wholeLines
   };
   const ranges = (line: Bytes): readonly { readonly start: number; readonly end: number }[] => {
     const all: { readonly start: number; readonly end: number }[] = [];
-    for (let at = 0; at < line.length; ) {
+    for (let at = 0; at < line.length;) {
       const found = find(line, at);
       if (found === undefined) break;
       if (found.end > found.start) all.push(found);

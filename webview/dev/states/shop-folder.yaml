@@ -1,3 +1,5 @@
+# file: .kubelab/config.yaml
+needs: { Secret/default/db-login: true } # question: needs: {}
 # file: k8s/api.yaml
 apiVersion: apps/v1
 kind: Deployment

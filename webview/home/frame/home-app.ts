@@ -3,6 +3,7 @@ import './styles.ts';
 import { html, nothing, render } from 'lit';
 import type { FromHome, HomeState, ToHome } from '../protocol.ts';
 import { hashOf, isHomePage, readRoute, type Route } from '../routes.ts';
+import { backupOffer } from './backup-offer.ts';
 import type { HomeContext } from './context.ts';
 import { header } from './header.ts';
 import { icon } from './icons.ts';
@@ -67,7 +68,10 @@ export class HomeApp {
     this.#shownPage = route.page;
     if (isNewPage) scrollTo(0, 0);
     const notice = state.notice && html`<p class="home-notice" role="alert">${icon('warning')}${state.notice}</p>`;
-    render(html`${state.host === 'vscode' ? header(context, route) : nothing}<main>${notice}${pageOf(context, route)}</main>`, this.#root);
+    render(
+      html`${state.host === 'vscode' ? header(context, route) : nothing}<main>${notice}${backupOffer(context)}${pageOf(context, route)}</main>`,
+      this.#root,
+    );
     if (document.hasFocus() && (isNewPage || focused?.isConnected === false)) this.#focusHeading();
   }
 

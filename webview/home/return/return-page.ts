@@ -30,9 +30,9 @@ export function returnPage(context: HomeContext): TemplateResult {
       <div>${missedQuestion(context)}${practice(context)}${path && trail(context, path)}</div>
       ${hasAside ? html`<div class="second-column">${aside}</div>` : nothing}
       <small>Your progress stays in this ${state.host === 'vscode' ? 'editor' : 'browser'}.
-        <button class="link" @click=${() => send({ type: 'exportProgress' })}>Save a copy</button> or
-        <button class="link" @click=${() => send({ type: 'importProgress' })}>load one</button>.
-        ${state.memory.hasClass ? 'Hand in is at the bottom of each step.' : html`In a class? <button class="link" @click=${() => send({ type: 'hasClass', hasClass: true })}>Turn on hand-ins</button>.`}</small>
+        <button class="link" @click=${() => send({ type: 'exportProgress' })}>Save a copy</button> ·
+        <button class="link" @click=${() => send({ type: 'importProgress' })}>Load your progress</button> ·
+        ${state.memory.hasClass ? 'You’ll find the “Hand in” button at the bottom of each step.' : html`In a class? <button class="link" @click=${() => send({ type: 'hasClass', hasClass: true })}>Turn on hand-ins</button>.`}</small>
     </div>`;
 }
 

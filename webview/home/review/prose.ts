@@ -14,7 +14,7 @@ export function prose(markdown: string): TemplateResult {
 }
 
 export function phrase(markdown: string): readonly unknown[] {
-  return markdown.split(/(`[^`]+`|\*\*[^*`]+\*\*|\B\*\w[^*`]*\*\B)/).map((part, index) => {
+  return markdown.split(/(`[^`]+`|(?<!\*)\*\*[^*`]+\*\*(?!\*)|\B\*\w[^*`]*\*\B)/).map((part, index) => {
     if (index % 2 === 0) return part.replace(/\[([^\]]+)\]\(https?:[^)]+\)/g, '$1');
     if (part.startsWith('`')) return html`<code>${part.slice(1, -1)}</code>`;
     return part.startsWith('**') ? html`<b>${part.slice(2, -2)}</b>` : html`<i>${part.slice(1, -1)}</i>`;

@@ -8,8 +8,28 @@ export interface HandInSummary {
   /** A sentence. */
   readonly score: string;
   readonly warning?: string | undefined;
-  /** The paths of the learner's files that the hand-in holds, sorted. An exam task has only simulated files. */
-  readonly files: readonly string[];
+  /** An exam task has only simulated files. */
+  readonly files?: HeldFiles;
+}
+
+/** The learner's files in a hand-in, as sorted paths. */
+export interface HeldFiles {
+  readonly paths: readonly string[];
+  /** Those of `paths` that are hidden. */
+  readonly hidden: readonly string[];
+  /** The hidden files in the images that the learner has sent to the cluster, by their paths there. */
+  readonly inImages: readonly string[];
+  /** The hidden files that nothing reads. */
+  readonly leftOut: readonly string[];
+}
+
+/** The learner has done these tasks, but their work isn't on this computer. */
+export interface TasksToRepeat {
+  readonly title: string;
+  readonly reason: string;
+  readonly button: string;
+  /** The index of the first one. */
+  readonly task: number;
 }
 
 export interface HandInState {
@@ -18,7 +38,8 @@ export interface HandInState {
   /** That of the learner's last hand-in. */
   readonly name: string;
   /** Absent if there is nothing to hand in. */
-  readonly summary?: HandInSummary;
+  readonly summary?: HandInSummary | undefined;
+  readonly repeat?: TasksToRepeat | undefined;
   /** The label of the way back to a running lesson. */
   readonly back?: string | undefined;
   readonly savedAs?: string | undefined;
@@ -49,4 +70,5 @@ export type FromHomework =
   | { readonly type: 'hasClass'; readonly hasClass: boolean }
   | ClassAction
   | { readonly type: 'saveHandIn'; readonly name: string }
+  | { readonly type: 'repeatTasks'; readonly task: number }
   | { readonly type: 'leaveHandIn' };

@@ -7,6 +7,7 @@ addStyles(`
 .tile.claimed{background:color-mix(in srgb,var(--warn) 16%,var(--bg));box-shadow:inset 0 0 0 1.5px var(--warn);color:inherit}
 .hand-in{max-width:460px;margin:min(64px,6vh) auto;padding:28px;display:grid;grid-template-columns:minmax(0,1fr);gap:20px}
 .hand-in div.row{flex-wrap:wrap;margin-bottom:8px}
+.hand-in .repeat{display:grid;gap:8px;justify-items:start;padding:12px 14px;border:1px solid var(--warn);border-radius:10px}
 .hand-in .field{width:100%;margin-top:4px}
 .teach{min-height:calc(100vh - 100px)}
 .teach .switch{width:fit-content;max-width:100%;margin-bottom:16px;flex-wrap:nowrap;overflow-x:auto;scrollbar-width:thin}

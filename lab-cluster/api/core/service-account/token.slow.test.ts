@@ -1,5 +1,5 @@
 // Tests the signatures of service account tokens.
-import { createPublicKey, type JsonWebKey, verify } from 'node:crypto';
+import { createPublicKey, type webcrypto, verify } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { isLegacy, legacyClaims, publicKeySet, readToken, signToken } from './token.ts';
 
@@ -7,8 +7,8 @@ const claims = legacyClaims('shop', 'bot-token', { name: 'bot', uid: 'u' });
 
 test("signs a JSON Web Token that Node's crypto verifies with the published key", () => {
   const [head = '', payload = '', signature = ''] = signToken('key', claims).split('.');
-  const [jwk = {}] = (publicKeySet('key') as { keys: JsonWebKey[] }).keys;
-  expect(JSON.parse(Buffer.from(head, 'base64url').toString())).toEqual({ alg: 'RS256', kid: jwk['kid'] });
+  const [jwk = {}] = (publicKeySet('key') as { keys: (webcrypto.JsonWebKey & { kid?: string })[] }).keys;
+  expect(JSON.parse(Buffer.from(head, 'base64url').toString())).toEqual({ alg: 'RS256', kid: jwk.kid });
   expect(JSON.parse(Buffer.from(payload, 'base64url').toString())).toEqual({ ...claims, sub: 'system:serviceaccount:shop:bot' });
   expect(
     verify('sha256', Buffer.from(`${head}.${payload}`), createPublicKey({ key: jwk, format: 'jwk' }), Buffer.from(signature, 'base64url')),

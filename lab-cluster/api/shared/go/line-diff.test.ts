@@ -1,5 +1,5 @@
 // Compares the matching blocks of two texts with those of a simple exhaustive search.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { costOf, growthOf, MAX_GROWTH } from '../../../testing/growth.ts';
 import { diffOfValues, type Match, matchingBlocks } from './line-diff.ts';
@@ -26,9 +26,9 @@ function everyBlock(
 const pairs = (blocks: readonly Match[]): string[] =>
   blocks.flatMap(({ a, b, size }) => Array.from({ length: size }, (_, at) => `${a + at}=${b + at}`));
 
-test('finds the same blocks as an exhaustive search', () => {
+test('finds the same blocks as an exhaustive search', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (a, b) => {
       expect(pairs(matchingBlocks(a, b))).toEqual(pairs(everyBlock(a, b)));
     }),

@@ -19,7 +19,7 @@ export type JsonPath = readonly Path[];
 /** Fails with the parser's message. */
 export function parseJsonPath(template: string): JsonPath {
   const paths: Path[] = [];
-  for (let rest = template; rest !== ''; ) {
+  for (let rest = template; rest !== '';) {
     const text = /^[^{]*/.exec(rest)?.[0] ?? '';
     const [path, after] = text === '' ? parseAction(rest.slice(1)) : [[{ is: 'constant', value: text } as const], rest.slice(text.length)];
     paths.push(path);

@@ -21,8 +21,7 @@ export interface Quantity {
 
 /** Go's error messages for invalid quantities. */
 export type QuantityProblem =
-  | "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
-  | "unable to parse quantity's suffix";
+  "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'" | "unable to parse quantity's suffix";
 
 export const QUANTITY_SHAPE_PROBLEM: QuantityProblem =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";

@@ -2,7 +2,7 @@
 import { listed, upperFirst } from '../../../base/text/phrases.ts';
 import { nearestName } from '../names/nearest-name.ts';
 import { isPlainObject } from '../object/plain-object.ts';
-import { BASE_RELEASE, type GateSwitches, type Release, RELEASES, releaseNamed } from './release.ts';
+import { BASE_RELEASE, type GateSwitches, NEWEST_RELEASE, type Release, RELEASES, releaseNamed } from './release.ts';
 import { SIMULATED_GATES } from './simulated-gates.ts';
 
 export interface ReleaseChoice {
@@ -19,6 +19,13 @@ export const VERSION_WORDS = `${MINORS.join(', ')} or latest`;
 const NOT_COMPARED = 'was not compared with a real server';
 /** Follows each list of versions. */
 export const COMPARISON_NOTE = RELEASES.flatMap(({ minor, table }) => (table.isCompared ? [] : `${minor} ${NOT_COMPARED}.`)).join(' ');
+
+/** What new work gets if the user names no version. A saved cluster or a lesson that names none has `BASE_RELEASE`. */
+export const USUAL_CHOICE: ReleaseChoice = { kubernetes: NEWEST_RELEASE.minor };
+
+export function choiceOrUsual(choice: Parameters<typeof choiceIn>[0]): ReleaseChoice {
+  return { ...USUAL_CHOICE, ...choiceIn(choice) };
+}
 
 export function chosenRelease({ kubernetes = '', featureGates = {} }: ReleaseChoice): Release {
   return (releaseNamed(kubernetes) ?? BASE_RELEASE).withGates(featureGates);
@@ -90,6 +97,12 @@ export function checkedWarnings(choice: ReleaseChoice, option = '--feature-gates
   const mistake = gateMistake(release);
   if (mistake !== undefined) throw new Error(`${option}: ${mistake}`);
   return limitsOf(release);
+}
+
+/** The same for a new cluster. The usual version gets no warning, which would stand at every start. */
+export function newClusterWarnings(choice: ReleaseChoice): readonly string[] {
+  const warnings = checkedWarnings(choiceOrUsual(choice));
+  return choice.kubernetes === undefined ? gateWarnings(chosenRelease(choiceOrUsual(choice))) : warnings;
 }
 
 function limitsOf(release: Release): readonly string[] {

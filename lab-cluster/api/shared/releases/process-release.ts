@@ -4,7 +4,6 @@ import type { Micros, Sim } from '../../../base/sim/sim.ts';
 import { BASE_RELEASE, type Release } from './release.ts';
 
 const SLOT = 'release';
-const LATER = 'has run a later release';
 const RUNS = 'releases of processes';
 
 /** By process, oldest first. Of several runs with the same version, it has the first instant and the last gates. */
@@ -31,21 +30,11 @@ export function machineRelease({ disk }: Machine): Release {
 /** A process calls it first, with the release of its image or program file and with its feature gates. */
 export function runAs({ memory, surroundings, name, clock }: Sim, release: Release): void {
   memory.set(SLOT, release);
-  if (release.minor !== BASE_RELEASE.minor) noteLaterRelease({ surroundings });
   const all = slot<Runs>(surroundings, RUNS, () => new Map());
   const runs = all.get(name) ?? [];
   const last = runs.at(-1);
   if (last?.release.version === release.version) last.release = release;
   else all.set(name, [...runs, { fromUs: clock.nowUs, release }]);
-}
-
-export function noteLaterRelease({ surroundings }: Pick<Sim, 'surroundings'>): void {
-  surroundings.set(LATER, true);
-}
-
-/** Whether the cluster has ever run something that a kubelab with only the oldest minor would misread. */
-export function hasRunLaterRelease({ surroundings }: Pick<Sim, 'surroundings'>): boolean {
-  return surroundings.has(LATER);
 }
 
 /** For observers. Undefined if the process has never called `runAs`. */

@@ -2,8 +2,6 @@
 import type { ApiRequest } from './request.ts';
 
 const HEADER = 'kubelab-action';
-/** Histories up to 0.21 have this one, for files, helm and a few commands. */
-const FILE_HEADER = 'kubelab-file';
 const TYPED_HEADER = 'kubelab-typed';
 const MAX_TEXT = 80;
 
@@ -32,9 +30,9 @@ export function withActionMark(request: ApiRequest, mark: ActionMark | undefined
 
 /** Separates a request from its mark. A malformed header counts as no mark. */
 export function splitActionMark(marked: ApiRequest): { readonly request: ApiRequest; readonly mark: ActionMark | undefined } {
-  const { [HEADER]: own, [FILE_HEADER]: file, [TYPED_HEADER]: typed, ...headers } = marked.headers ?? {};
-  if (own === undefined && file === undefined) return { request: marked, mark: stockMark(marked) };
-  return { request: { ...marked, headers }, mark: own === undefined ? fileMark(String(file)) : ownMark(String(own), typed) };
+  const { [HEADER]: own, [TYPED_HEADER]: typed, ...headers } = marked.headers ?? {};
+  if (own === undefined) return { request: marked, mark: stockMark(marked) };
+  return { request: { ...marked, headers }, mark: ownMark(String(own), typed) };
 }
 
 /** A mark may come from a file, a link or another program. Its texts become one short line each. */
@@ -58,11 +56,6 @@ export function shortLine(text: string, most = MAX_TEXT): string {
 function ownMark(value: string, typed: unknown): ActionMark | undefined {
   const [id, command, objects, role, ...subject] = value.split('|');
   return checkedMark({ id, command, typed, subject: subject.join('|'), objects: Number(objects), isStandIn: role === 'stand-in' });
-}
-
-function fileMark(value: string): ActionMark | undefined {
-  const [, id, objects, command = '', subject] = /^(\d{1,15}) (\d{1,9}) (?:((?:helm|kubectl) [a-z]+) )?(.+)/u.exec(value) ?? [];
-  return checkedMark({ id, command, subject, objects: command === '' ? Number(objects) : 0 });
 }
 
 /** A stock kubectl names its command, without the arguments, and gives it a UUID (KEP-859). */

@@ -54,7 +54,7 @@ function tokensOf(text: string): readonly Token[] {
 
 /** Splits adjacent operator characters into the longest known operators. */
 function pushSigns(tokens: Token[], run: string): void {
-  for (let at = 0; at < run.length; ) {
+  for (let at = 0; at < run.length;) {
     const double = run.slice(at, at + 2);
     const sign = double.length === 2 && SIGNS.has(double) ? double : (run[at] as string);
     tokens.push({ type: sign as TokenType, text: sign });

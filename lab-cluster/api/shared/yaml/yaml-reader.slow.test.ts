@@ -1,5 +1,5 @@
 // Tests that YAML bodies are read like goyaml.v2, with its errors. Other texts are compared with another YAML library.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
 import { parseBody } from '../../../components/apiserver/encoding/body-text.ts';
@@ -123,12 +123,12 @@ const values = fc.letrec((tie) => ({
   map: fc.dictionary(texts, tie('value'), { maxKeys: 4, noNullPrototype: true }),
 }));
 
-test('texts written by another library and by this server are read back unchanged', () => {
+test('texts written by another library and by this server are read back unchanged', async () => {
   const written = fc.record({
     value: values.map,
     how: fc.constantFrom('server', 'BLOCK_LITERAL', 'BLOCK_FOLDED', 'PLAIN', 'QUOTE_DOUBLE', 'QUOTE_SINGLE', 'flow', 'json'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(written, ({ value, how }) => {
       // Upstream does not see the indentation of a block that begins with a tab. In flow style, `?` and `:` begin keys and values
       // in YAML 1.1, but not for the other library.

@@ -1,7 +1,7 @@
 // Compares the server's YAML with the output of Kubernetes, and reads it back with another YAML library.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { yamlText } from './yaml-text.ts';
@@ -17,9 +17,9 @@ describe('YAML, compared with the output of Kubernetes', () => {
 });
 
 describe('YAML', () => {
-  it('can be read back, whatever the value is', () => {
+  it('can be read back, whatever the value is', async () => {
     const anything = fc.jsonValue({ maxDepth: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (value) => {
         const isContainer = typeof value === 'object' && value !== null;
         const document = isContainer ? value : { value };

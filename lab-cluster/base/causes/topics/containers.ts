@@ -41,6 +41,10 @@ export const containerCauses = {
     observedAs: 'deadline-exceeded',
     alsoIgnores: 'short-grace-period',
   },
+  'differs-from-compose': {
+    meaning: 'A container lacks a variable that its code needs and the compose file sets.',
+    in: { test: true },
+  },
   'file-rejected': { meaning: 'A program rejects the content of one of its files.', in: { why: true }, origin: 'program' },
   'flag-and-value-in-one-item': {
     meaning: 'An option and its value are one item, with a space between them.',
@@ -95,7 +99,13 @@ export const containerCauses = {
     in: { check: true },
     title: 'The image name is invalid.',
   },
+  'job-not-finished': {
+    meaning: 'The trial Job of a CronJob neither succeeded nor showed why it failed.',
+    in: { test: true },
+    origin: 'gap',
+  },
   'keeps-restarting': { meaning: 'A container is restarted again and again.', in: { test: true }, origin: 'program' },
+  'late-exit': { meaning: 'A container exits, or may exit, only after a long time.', in: { test: true }, origin: 'program' },
   'local-image': { meaning: 'No registry has an image, so only your own nodes can have it.', in: { remark: true }, origin: 'cluster' },
   'missing-pull-secret': {
     meaning: 'A pull secret does not exist, or has the wrong type.',
@@ -125,6 +135,7 @@ export const containerCauses = {
     title: 'The probe misses the server.',
     observedAs: 'probe-mismatch',
   },
+  'probe-not-run': { meaning: 'A probe begins too late for kubelab to see its result.', in: { test: true }, origin: 'gap' },
   'probe-wrong-protocol': {
     meaning: 'A probe uses the wrong protocol for its port.',
     in: { check: true },

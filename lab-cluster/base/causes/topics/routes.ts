@@ -57,6 +57,7 @@ export const routeCauses = {
   },
   'no-page': { meaning: 'The application has no page at the path of a request.', in: { request: true }, origin: 'program' },
   'no-rule': { meaning: 'No rule of an Ingress or a route matches the host or the path of a request.', in: { request: true } },
+  'page-changed': { meaning: 'A server answers with another page after a change that does not edit the page.', in: { change: true } },
   'path-not-rewritten': {
     meaning: 'A proxy passes on a path with a prefix, and the application has no page there.',
     in: { request: true },
@@ -64,6 +65,7 @@ export const routeCauses = {
   'proxy-loop': { meaning: 'Proxies pass a request round in a circle.', in: { request: true } },
   'redirect-loop': { meaning: 'The redirects of a page never end.', in: { request: true } },
   'redirect-to-closed-port': { meaning: 'A redirect leads to a port that nothing serves.', in: { request: true } },
+  'redirect-to-cluster-name': { meaning: 'A redirect sends visitors to a name that only works inside the cluster.', in: { request: true } },
   'rewrite-drops-path': {
     meaning: 'The annotation rewrite-target gives every request the same path.',
     in: { check: true },

@@ -18,7 +18,7 @@ export const schedulingCauses = {
   },
   'memory-limit-too-small': {
     meaning: 'The memory limit is below the heap size, or below what the program needs.',
-    in: { check: true },
+    in: { check: true, change: true },
     title: 'The memory limit is too small.',
     observedAs: 'out-of-memory',
   },

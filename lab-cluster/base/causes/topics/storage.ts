@@ -127,6 +127,7 @@ export const storageCauses = {
     title: 'The subPath is not a key.',
   },
   'user-changed': { meaning: 'After a change, a container runs as another user than the one who wrote its files.', in: { change: true } },
+  'volume-full': { meaning: 'A program cannot write, because its volume has no space left.', in: { why: true } },
   'volume-not-mounted': { meaning: 'The kubelet cannot attach or mount a volume.', in: { why: true } },
   'volume-permission': {
     meaning: 'The user of a container cannot read or write the files of a volume without fsGroup.',

@@ -105,7 +105,7 @@ export function readDockerfile(given: string): Dockerfile {
 function instructionAt(lines: readonly string[], start: number, escape: string): Instruction {
   let source = '';
   let next = start;
-  for (let continues = true; continues && next < lines.length; ) {
+  for (let continues = true; continues && next < lines.length;) {
     const line = (lines[next++] ?? '').trimEnd();
     if (/^\s*(?:#|$)/.test(line)) continue;
     continues = line.endsWith(escape);

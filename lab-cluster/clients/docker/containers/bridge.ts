@@ -39,6 +39,6 @@ export function* publishPort(sim: Sim, listener: Listener, container: NetworkNam
 }
 
 function* pass(from: Connection, to: Connection, onEnd: () => void): Task<void> {
-  for (let bytes = yield* from.read(); bytes !== '' && (yield* to.write(bytes)).ok; ) bytes = yield* from.read();
+  for (let bytes = yield* from.read(); bytes !== '' && (yield* to.write(bytes)).ok;) bytes = yield* from.read();
   onEnd();
 }

@@ -15,7 +15,7 @@ import type { Call } from '../command.ts';
 import { LocalContainers } from '../containers/local-containers.ts';
 import { ImageStore } from '../image-store.ts';
 import type { ProjectOrder } from './project-order.ts';
-import { runsWell } from './short-run.ts';
+import { runBriefly } from './short-run.ts';
 
 /** Undefined if the Dockerfile cannot be read, or lacks the target. */
 export function lenientBuild(order: ProjectOrder): Stage | undefined {
@@ -46,7 +46,7 @@ function build(order: ProjectOrder, leniency: Leniency): Stage | undefined {
     };
   const volume = new Volume();
   putProgram(volume, '/docker', 'docker');
-  runsWell((sim) => ({ volume, programs: new Map([['docker', builderOn(sim)]]) }), { argv: ['/docker'] });
+  runBriefly((sim) => ({ volume, programs: new Map([['docker', builderOn(sim)]]) }), { argv: ['/docker'] });
   return stage;
 }
 

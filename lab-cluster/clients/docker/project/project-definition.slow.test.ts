@@ -52,6 +52,17 @@ test.each([
   expect(built(text)?.project?.runs).toBe(expected);
 });
 
+test.each([
+  ['alpine\nCMD ["/ledger"]', true],
+  ['scratch\nCMD ["/ledger"]', true],
+  ['nginx\nENTRYPOINT []\nCMD ["/ledger"]', true],
+  ['alpine\nENTRYPOINT ["/ledger"]', undefined],
+  ['node\nCMD ["node", "a.js"]', undefined],
+  ['ghcr.io/acme/base\nCMD ["serve"]', undefined],
+])('FROM %j is known to lack an entry point: %s', (text, expected) => {
+  expect(built(text)?.project?.lacksEntrypoint).toBe(expected);
+});
+
 test('a command of the pod was not tried, so it gets a placeholder', () => {
   expect(built('python', { use: { ...USE, hasOwnCommand: true } })?.project?.runs).toBe('placeholder');
 });

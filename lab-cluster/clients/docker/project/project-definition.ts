@@ -35,6 +35,7 @@ export function buildProjectImage(order: ProjectOrder): ImageDefinition | undefi
     ...order.origin,
     runs,
     command,
+    ...(lacksEntrypoint(stage) && { lacksEntrypoint: true as const }),
     ...(script !== undefined && { script }),
     ...portEvidence(stage, command, order, script),
   };
@@ -52,6 +53,16 @@ export function buildProjectImage(order: ProjectOrder): ImageDefinition | undefi
     lacks: Object.fromEntries(lackingCommands(stage, order).map((name) => [name, ''])),
     project,
   };
+}
+
+/** False if the base is unknown, because it may bring an entry point. */
+function lacksEntrypoint({ recipe, base }: Stage): boolean {
+  const { entrypoint } = recipe.settings;
+  if (entrypoint !== undefined) return entrypoint.length === 0;
+  // The start script of Node's image passes options to node.
+  const hasStartScript = base.tools.includes('docker-entrypoint.sh') || base.repository === 'docker.io/library/node';
+  if (base.entrypoint !== undefined || hasStartScript) return false;
+  return base.args === 'command';
 }
 
 function userOf({ user, userName }: ImageDefinition, { recipe }: Stage): Pick<ImageDefinition, 'user' | 'userName'> {

@@ -4,20 +4,24 @@ import type { StartCondition } from '../../../components/node/images/conditions/
 import { cleanPath } from '../../../components/node/images/conditions/start-paths.ts';
 import type { ImageDefinition, ProjectImage } from '../../../components/node/images/image-definition.ts';
 import { commonPrograms, imageFiles } from '../../../components/node/runtime/image-files.ts';
-import { scriptOf } from '../../../components/node/runtime/understood.ts';
+import { scriptOf } from '../../../components/node/images/script-of.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { Volume } from '../../../unix/files/volume.ts';
 import { filesOfStage, folderOfStage, type Stage } from '../build/stage.ts';
 import { planStart } from '../containers/start-plan.ts';
 import { variablesOf } from '../image-configuration.ts';
 import type { ProjectOrder } from './project-order.ts';
-import { runsWell } from './short-run.ts';
+import { runBriefly, type ShortRunEnd } from './short-run.ts';
 import { startFailureOf } from './unstartable-script.ts';
 
 const CONFIGURATION = /^\/(?:etc\/(?:nginx|mysql|postgresql|redis|rabbitmq)|usr\/local\/(?:etc|apache2\/conf)|docker-entrypoint)/;
 /** The simulation lacks modules, other protocols, the hosts of the internet, and certificates that a build makes. */
 const NGINX_LIMITS =
   /\b(?:load_module|(?:fastcgi|uwsgi|grpc)_pass|ssl_certificate|(?:proxy_pass|server)\s+\S{1,200}\.(?:com|net|org|io|cloud|internal|[a-z]{2})[:/; ])/;
+
+const READ_VARIABLE = /(?<=process\.env\.|(?:process\.env|environ)\[["']|(?:getenv|environ\.get)\(["'])\w+/g;
+/** It also passes as a number or a port. */
+const ANY_VALUE = '8080';
 
 export function whatRuns(image: ImageDefinition, stage: Stage, order: ProjectOrder): ProjectImage['runs'] {
   const { unknowns, settings } = stage.recipe;
@@ -29,11 +33,19 @@ export function whatRuns(image: ImageDefinition, stage: Stage, order: ProjectOrd
   if (order.use.hasOwnCommand || runs !== 'command') return 'placeholder';
   if (surelyFails(image, stage, argv, order)) return 'command';
   if (unknowns.steps.length > 0 || image.contents === 'any') return 'placeholder';
-  const environment = new Map([...variablesOf(stage.recipe, stage.base)].map(([name, value]) => [toBytes(name), toBytes(value)]));
-  const launch = { argv: argv.map(toBytes), environment, folder: toBytes(folderOfStage(stage)), ...image.user };
-  return runsWell(() => ({ volume: new Volume({ base: imageFiles(image) }), programs: commonPrograms() }), launch)
-    ? 'command'
-    : 'placeholder';
+  const runWith = (variables: Iterable<readonly [string, string]>): ShortRunEnd => {
+    const environment = new Map([...variables].map(([name, value]) => [toBytes(name), toBytes(value)]));
+    const launch = { argv: argv.map(toBytes), environment, folder: toBytes(folderOfStage(stage)), ...image.user };
+    return runBriefly(() => ({ volume: new Volume({ base: imageFiles(image) }), programs: commonPrograms() }), launch);
+  };
+  const own = variablesOf(stage.recipe, stage.base);
+  const end = runWith(own);
+  // A server stays a placeholder, because nothing has tried the code that answers its requests.
+  if (end !== 'failed') return end === 'well' ? 'command' : 'placeholder';
+  // A program that only lacks its variables must run in the pod, where a placeholder would hide that the manifest lacks one too.
+  const read = startScript(image, stage, argv)?.text?.match(READ_VARIABLE) ?? [];
+  const needsOnlyVariables = read.length > 0 && runWith([...read.map((name) => [name, ANY_VALUE] as const), ...own]) !== 'failed';
+  return needsOnlyVariables ? 'command' : 'placeholder';
 }
 
 /** The simulated nginx runs no start scripts, and the simulated httpd reads no configuration. */

@@ -10,7 +10,7 @@ import { fail, statusError } from '../../kubectl/cli/errors.ts';
 import { mergePatchBetween, threeWayMergePatch } from '../../kubectl/json-merge-patch.ts';
 import { objectName } from '../../kubectl/kubectl-words.ts';
 import { apiVersionOf, collectionName, collectionPath, hasGoType } from '../../kubectl/resources.ts';
-import { type PatchOptions, threeWayPatch } from '../../kubectl/three-way-patch.ts';
+import { threeWayPatch } from '../../kubectl/three-way-patch.ts';
 import { isEqual, type JsonMap, sortedJson, typeText } from '../../kubectl/values.ts';
 import { handedOverFields } from '../../kubectl/write/field-managers.ts';
 import { isKept, keyOf, liveObject, pathOf, type ReleaseObject } from './objects.ts';
@@ -124,12 +124,12 @@ export function patchOf(
   { resource, manifest }: ReleaseObject,
   earlier: JsonMap,
   live: KubeObject,
-  options: Pick<WriteOptions, 'mergesCustomKinds'> & PatchOptions,
+  options: Pick<WriteOptions, 'mergesCustomKinds'>,
 ): { readonly type: string; readonly patch: JsonMap } {
   const states = [earlier, manifest, live as unknown as JsonMap] as const;
   const isStrategic = hasGoType({ apiVersion: apiVersionOf(resource), kind: resource.kind });
   const mergePatch = (): JsonMap => (options.mergesCustomKinds ? threeWayMergePatch(...states) : mergePatchBetween(earlier, manifest));
-  const patch = isStrategic ? threeWayPatch(resource.kind, ...states, options) : mergePatch();
+  const patch = isStrategic ? threeWayPatch(resource.kind, ...states) : mergePatch();
   return { type: `${isStrategic ? 'strategic-' : ''}merge-patch+json`, patch };
 }
 

@@ -10,14 +10,7 @@ import type { CommandLine, Flags } from './flags.ts';
  * such as `pods`.
  */
 export type Completes =
-  | 'objects'
-  | 'types'
-  | 'contexts'
-  | 'clusters'
-  | 'users'
-  | 'files'
-  | { readonly namesOf: string }
-  | { readonly words: readonly string[] };
+  'objects' | 'types' | 'contexts' | 'clusters' | 'users' | 'files' | { readonly namesOf: string } | { readonly words: readonly string[] };
 
 export interface Command<F extends Flags = Flags> extends CommandNode<Command> {
   readonly flags?: F;

@@ -50,9 +50,9 @@ export function* readManifestFiles(
 
 /** The stand-ins for add-ons come first, because the programs in the real manifests are not simulated. */
 function* readUrl(ctx: Context, url: string): Task<ManifestFile | KubectlError> {
-  const text = loadDownloads().find(url, ctx.process.system);
+  const text = loadDownloads().find(url);
   if (text !== undefined) return { source: url, text };
-  // On a node, `download` prints no note, but saved histories have kubectl's.
+  // On a node, `download` would print no note.
   const secure = yield* overHttps(ctx.process, url, 'kubectl');
   const response = withDecodedBody(yield* download(ctx.process, { url: secure }));
   const failure = `unable to read URL "${withoutLogin(url)}"`;

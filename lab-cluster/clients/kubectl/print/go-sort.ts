@@ -27,7 +27,7 @@ class Sorter<T> {
       if (!wasBalanced) this.#scatter(from, to);
       let { pivot, order } = this.#choosePivot(from, to);
       if (order === 'falling') {
-        for (let [low, high] = [from, to - 1]; low < high; ) this.#swap(low++, high--);
+        for (let [low, high] = [from, to - 1]; low < high;) this.#swap(low++, high--);
         [pivot, order] = [to - 1 - (pivot - from), 'rising'];
       }
       if (wasBalanced && wasPartitioned && order === 'rising' && this.#repairNearlySorted(from, to)) return;

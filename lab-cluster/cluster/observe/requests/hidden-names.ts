@@ -1,9 +1,9 @@
 // Paths end up in screenshots. So they hide a host name that a pod has from a Secret, unless it is the name of a Service.
 import { CLUSTER_DOMAIN } from '../../../components/network/dns.ts';
 import type { RecordedCall } from '../../../components/network/record/record-types.ts';
-import { hasHost, withoutValuesOf } from '../../../explain/judge/hidden-secrets.ts';
+import { hasPart, withoutValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 import type { WhySource } from '../../../explain/judge/question.ts';
-import { unlessSecret } from '../../../explain/judge/request/citations.ts';
+import { shownAddress } from '../../../explain/judge/request/citations.ts';
 import { callOf } from '../../../explain/judge/request/failed-call.ts';
 import { brief } from '../../../explain/request-flow/wording.ts';
 import type { StoreObserver } from '../observe-store.ts';
@@ -22,7 +22,7 @@ export function shownTitle(store: StoreObserver, { walk: { title }, lookup, requ
   const secrets = secretsAround(store, store.objectAt(`pods/${pod}`, request.startUs), []);
   return title.replaceAll(/[^\s:]+/g, (word) => {
     if (!`${word.toLowerCase()}.`.startsWith(`${asked}.`)) return word;
-    return hasHost(secrets, asked) ? '***' : withoutValuesOf(secrets, word);
+    return hasPart(secrets, asked) ? '***' : withoutValuesOf(secrets, word);
   });
 }
 
@@ -32,7 +32,7 @@ function foundService({ queries }: NonNullable<RecordedCall['lookup']>): boolean
 
 function shownLookup(source: WhySource, { lookup, request }: RecordedCall): RecordedCall['lookup'] {
   if (lookup === undefined || foundService(lookup)) return lookup;
-  const asked = unlessSecret(callOf(request, source), lookup.asked);
+  const asked = shownAddress(callOf(request, source), lookup.asked);
   if (asked === brief(lookup.asked)) return lookup;
   return { ...lookup, asked, queries: lookup.queries.map((query) => ({ ...query, name: asked + query.name.slice(lookup.asked.length) })) };
 }

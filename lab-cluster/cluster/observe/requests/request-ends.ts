@@ -52,7 +52,7 @@ export class RequestEnds {
     const read = (key: string): KubeObject | undefined =>
       this.#store.objectAt(key, this.#timeUs) ?? (seenUs === undefined ? undefined : this.#store.objectAt(key, seenUs));
     const owners: KubeObject[] = [];
-    for (let next = read(`pods/${pod}`); next !== undefined && owners.length <= MAX_OWNERS; ) {
+    for (let next = read(`pods/${pod}`); next !== undefined && owners.length <= MAX_OWNERS;) {
       owners.push(next);
       const { kind = '', name } = controllerOf(next) ?? {};
       next = POD_PATHS.has(kind) ? read(`${findKind(kind)?.plural}/${next.metadata.namespace}/${name}`) : undefined;

@@ -1,16 +1,13 @@
 // Tests that a snapshot starts with every kind of fault, and names what it lacks.
 import { expect, test } from 'vitest';
+import { finished } from '../../../manifests/validation/manifest-reader.ts';
 import { TypedLab } from '../../../testing/sessions/typed-lab.ts';
 import type { Cluster } from '../../cluster-types.ts';
 import { faultKinds } from '../../faults/registry.ts';
-import { faultsOfInputs } from './faults-of-inputs.ts';
+import { repeatHistory } from '../reopen/repeat-history.ts';
 import { missingList } from './missing.ts';
 import { type Snapshot, takeSnapshot } from './snapshot.ts';
 import { startSnapshot } from './start-snapshot.ts';
-
-function finished<Result>(steps: Generator<void, Result>): Result {
-  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
-}
 
 const restarted = ({ cluster, options }: TypedLab, change: Partial<Snapshot> = {}) =>
   finished(startSnapshot(options, { ...(JSON.parse(JSON.stringify(takeSnapshot(cluster))) as Snapshot), ...change }));
@@ -34,14 +31,15 @@ test.each(faultKinds)('$name on the control plane is active again, and can be re
   expect([faultsOf(cluster), cluster.apiServer, cluster.objectAt('configmaps/default/late')?.kind]).toEqual([[], 'up', 'ConfigMap']);
 });
 
-test('keeps a paused pod on an unplugged node, and names oversized files and an impossible fault', async () => {
+test('keeps a paused pod on an unplugged node, and a large file, and names an impossible fault', async () => {
   const lab = await TypedLab.start({ workers: 1 });
   lab.type("sleep 5; ssh node-1 'head -c 9000000 /dev/zero > /tmp/large'");
   lab.type(`kubelab fault apply pause ${processOf(lab, 'coredns')}; kubelab fault apply unplug node-1`);
   const faults = [...(takeSnapshot(lab.cluster)?.faults ?? []), { fault: 'flood', title: 'the cellar is flooded' }];
   const { cluster, missing } = restarted(lab, { faults });
   expect(faultsOf(cluster)).toEqual(faultsOf(lab.cluster));
-  expect(missingList(missing)).toBe('the fault “the cellar is flooded”; over 8 MiB of files on “node-1”');
+  expect(missingList(missing)).toBe('the fault “the cellar is flooded”');
+  expect(cluster.save()?.volumes['node/node-1']?.find(([path]) => path === '/tmp/large')?.[6].length).toBe(9_000_000);
 });
 
 test('a pod that always pulls keeps running without a registry, or is named if another pod must keep failing', async () => {
@@ -62,6 +60,13 @@ test('finds the faults that inputs leave active, also where pods have other name
   const orders = [`pause ${pod}`, 'stop-dns', 'slow-disk node-1', 'stop-registry --for 1s', 'kill kubelet/node-1'];
   for (const order of orders) lab.type(`kubelab fault apply ${order}`);
   lab.type('kubelab fault repair 2; ssh node-1 sudo systemctl start kubelet; sleep 2');
-  const found = finished(faultsOfInputs({ ...lab.options, seed: 99 }, lab.cluster.inputs, lab.cluster.nowUs));
-  expect(found?.map(({ fault, target }) => `${fault} ${target}`)).toEqual(['slow-disk node-1', `pause ${pod}`]);
+  const found = finished(
+    repeatHistory({
+      release: '0.9.0',
+      options: { ...lab.options, seed: 99 },
+      inputs: lab.cluster.inputs,
+      end: { atUs: lab.cluster.nowUs },
+    }),
+  ).faults;
+  expect(found.map(({ fault, target }) => `${fault} ${target}`)).toEqual(['slow-disk node-1', `pause ${pod}`]);
 });

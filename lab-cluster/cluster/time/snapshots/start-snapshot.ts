@@ -1,13 +1,12 @@
 // Starts a cluster from a snapshot, with its faults. That begins a new history.
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { NEWEST_GENERATION } from '../../../api/shared/releases/generations.ts';
 import type { Cluster, ClusterOptions } from '../../cluster-types.ts';
 import { createCluster } from '../../create-cluster.ts';
 import { faultKinds } from '../../faults/registry.ts';
 import { ResumedFaults, type SavedFault } from '../../faults/saved-faults.ts';
 import { SAME_PODS } from '../../saved/saved-pods.ts';
-import { runTo } from '../repeat-inputs.ts';
-import type { Missing } from './missing.ts';
+import { type Guard, runTo, unguarded } from '../run-to.ts';
+import { type Missing, missingFiles } from './missing.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** A stored control plane may be unable to start. The cluster then continues after this time, and shows why. */
@@ -19,16 +18,10 @@ export interface StartedSnapshot {
   readonly missing: readonly Missing[];
 }
 
-type Steps = Generator<void, void>;
-
-/** It yields after some events. `guard` wraps the steps of a cluster, and can end them with an error. */
-export function* startSnapshot(
-  settings: ClusterOptions,
-  snapshot: Snapshot,
-  guard = (_cluster: Cluster, steps: Steps): Steps => steps,
-): Generator<void, StartedSnapshot> {
-  const { state, dateMs, faults = [], tooLarge } = snapshot;
-  const options = { ...settings, generation: NEWEST_GENERATION, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
+/** It yields after some events. */
+export function* startSnapshot(settings: ClusterOptions, snapshot: Snapshot, guard: Guard = unguarded): Generator<void, StartedSnapshot> {
+  const { state, dateMs, faults = [] } = snapshot;
+  const options = optionsToResume(settings, state, dateMs);
   function* start(early: readonly SavedFault[]): Generator<void, StartedSnapshot> {
     const cluster = createCluster(options);
     const resumed = new ResumedFaults(cluster, faults, early);
@@ -45,8 +38,16 @@ export function* startSnapshot(
   const lostFaults = ({ missing }: StartedSnapshot): number => missing.filter(({ type }) => type === 'fault').length;
   const best = (lostFaults(second) - lostFaults(first) || second.missing.length - first.missing.length) < 0 ? second : first;
   const unknown: Missing[] = snapshot.faults === undefined ? [{ type: 'unknownFaults' }] : [];
-  const files: Missing[] = tooLarge?.map((name) => ({ type: 'files', name })) ?? [{ type: 'unknownFiles' }];
-  return { ...best, missing: [...best.missing, ...unknown, ...files] };
+  return { ...best, missing: [...best.missing, ...unknown, ...missingFiles(state)] };
+}
+
+/** The options for a new history that begins with a stored state, at the date `dateMs`. */
+export function optionsToResume(
+  { repeatedUntilUs: _, ...settings }: ClusterOptions,
+  state: Snapshot['state'],
+  dateMs: number,
+): ClusterOptions {
+  return { ...settings, resume: state, calendarMs: Math.round(dateMs - state.timeUs / 1000) };
 }
 
 /** A state without the pulled images needs the registry and DNS for its start. */

@@ -1,5 +1,5 @@
 // Tests that the audit log contains no secrets, however a request sends or returns them, and that it contains everything else.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ApiRequest, ApiResponse } from '../../../api/shared/requests/request.ts';
 import { type ApiLab, createApiLab } from '../../../testing/fixtures/api-lab.ts';
@@ -129,10 +129,10 @@ function patch(type: PatchType, body: unknown): ApiResponse {
 }
 
 describe('the audit log', () => {
-  it('contains no secret, however requests send or return it', () => {
+  it('contains no secret, however requests send or return it', async () => {
     let eventCount = 0;
     let answersWithSecret = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.stringMatching(/^[A-Za-z0-9]{9,40}$/), (word) => {
         const mark = `Zq${word}`;
         for (const [way, go] of Object.entries(WAYS)) {

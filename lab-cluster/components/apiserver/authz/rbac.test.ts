@@ -1,5 +1,5 @@
 // Compares RBAC, which uses indexes and caches, with a simple model that reads all bindings for each decision. Also tests escalation.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PolicyRule, RoleRef, Subject } from '../../../api/rbac/rules-and-subjects.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
@@ -98,10 +98,10 @@ function fits({ verbs, apiGroups = [], resources = [], resourceNames = [] }: Pol
   );
 }
 
-test('decides like a model that reads all bindings, after every change', () => {
+test('decides like a model that reads all bindings, after every change', async () => {
   const lab = createApiLab();
   const seen = { allowed: 0, refused: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(change, fc.array(access, { minLength: 5, maxLength: 5 })), { minLength: 8, maxLength: 16 }), (steps) => {
       const model: Model = { roles: new Map(), bindings: new Map() };
       for (const kind of ['role', 'clusterrole', 'binding', 'clusterbinding'] as const)

@@ -1,7 +1,6 @@
 // Creates the default roles and bindings when the server starts, and restores what is missing in changed ones. Models
 // pkg/registry/rbac/rest PolicyData.EnsureRBACPolicy and component-helpers/auth/rbac/reconciliation.
 // Simplified: writes many objects at once directly into the store, while upstream sends a request for each.
-import { SKIPPED_UIDS } from '../../../api/shared/releases/generations.ts';
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { BindingParts, PolicyRule, Subject } from '../../../api/rbac/rules-and-subjects.ts';
@@ -14,6 +13,11 @@ import { uncovered } from '../authz/covers.ts';
 import { withIdentity } from './with-identity.ts';
 
 const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
+/**
+ * A new API server skips this many uids. With other random numbers, a seed would put the add-ons on other nodes, and a teacher's lesson
+ * that drains a node could fail.
+ */
+const SKIPPED_UIDS = 2;
 
 type RbacObject = KubeObject &
   Partial<BindingParts> & { readonly rules?: readonly PolicyRule[] | null; readonly aggregationRule?: unknown };

@@ -3,14 +3,12 @@
 // apiserver/pkg/apis/flowcontrol/bootstrap and pkg/controlplane/controller/defaultservicecidr.
 // Simplified: writes all objects at once directly into the store, while upstream sends a request for each and reconciles them
 // later. The address range has its finalizer from the start, while upstream's controller adds it.
-import { isCorrected, simOfCorrection } from '../../../api/shared/releases/generations.ts';
 import { apiServices, AUTOMANAGED, LOCALLY_AVAILABLE } from '../../../api/apiregistration/api-service/kind.ts';
 import { builtInCatalogOf } from '../../../api/catalog.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { kindOf } from '../../../api/registry.ts';
-import { isUnused, onFirstUse } from '../../../api/unused-kinds.ts';
-import type { Context, Task } from '../../../base/sim/sim.ts';
+import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
 import { newAuthenticationMap, storedAuthenticationMap } from './authentication-map.ts';
 import { fairnessObjects, type InitialObject } from './initial-fairness.ts';
 import { withIdentity } from './with-identity.ts';
@@ -52,34 +50,22 @@ export function* ensureInitialObjects(server: Server, ctx: Context): Task<boolea
   const isNew =
     rangeKind !== undefined && server.cache.get(rangeKind, registryKey(rangeKind, undefined, range.metadata.name)) === undefined;
   for (const object of [
-    ...apiServiceObjects(registeredKinds(server), now),
+    ...apiServiceObjects(builtInCatalogOf(server.release).kinds, now),
     ...fairnessObjects(now),
     range,
     ...(isNew ? server.providerObjects : []),
   ]) {
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind === undefined || server.cache.get(kind, registryKey(kind, undefined, object.metadata.name)) !== undefined) continue;
-    const isAdded = object.metadata.name === 'v1.resource.k8s.io';
-    missing.push(withIdentity(isAdded ? simOfCorrection(server.sim, 'AllApiServicesAtStart', server.release) : server.sim, object));
+    missing.push(withIdentity(streamOf(server, object), object));
   }
   if (isNew && storedAuthenticationMap(server) === undefined) missing.push(newAuthenticationMap(server));
   return missing.length === 0 || (yield* server.storage.writeMany(ctx, missing, [])).ok;
 }
 
-function registeredKinds({ sim, release }: Server): readonly Kind[] {
-  return builtInCatalogOf(release).kinds.filter((kind) => isCorrected(sim, 'AllApiServicesAtStart', release) || !isUnused(sim, kind));
-}
-
-export function registerOnFirstUse(server: Server): void {
-  const registered = new Set(registeredKinds(server).map(({ apiVersion }) => apiVersion));
-  function* register(kind: Kind, ctx: Context): Task<void> {
-    if (registered.has(kind.apiVersion)) return;
-    registered.add(kind.apiVersion);
-    yield* ensureInitialObjects(server, { span: ctx.span, background: true });
-  }
-  for (const kind of builtInCatalogOf(server.release).kinds) {
-    if (!registered.has(kind.apiVersion)) onFirstUse(server.sim, kind, (ctx) => server.sim.spawn(register(kind, ctx)));
-  }
+/** In 1.34, one APIService draws its uid from a stream of its own. Otherwise the seeds of teachers' lessons would give other names and nodes. */
+function streamOf({ sim, release }: Server, { metadata }: InitialObject): Sim {
+  return metadata.name === 'v1.resource.k8s.io' && release.minor === '1.34' ? sim.child('AllApiServicesAtStart') : sim;
 }
 
 function apiServiceObjects(kinds: readonly Kind[], now: string): readonly InitialObject[] {

@@ -26,7 +26,8 @@ const MAX_TRIES = 40;
 
 export function* installAddons(server: Server, addons: readonly InstalledAddon[], ctx: Context): Task<void> {
   const { disk } = server.sim.machine;
-  // A cluster that was saved before add-ons existed has no storage classes either.
+  // A cluster that was saved before add-ons existed has no storage classes either. This must also run in a new cluster: if its cache
+  // lags, the rejected request draws random numbers, and the names and nodes of some seeds depend on that.
   if (addons.length > 0 && !disk.has(ADDON_RECORD))
     for (const object of server.providerObjects) if (!exists(server, object)) yield* create(server, object, ctx);
   for (const addon of addons) {

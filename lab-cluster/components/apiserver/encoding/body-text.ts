@@ -22,8 +22,7 @@ export interface ParsedText {
 
 /** `status` is the error for the client, `problem` only the message of the parser. */
 export type ReadBody =
-  | { readonly ok: true; readonly value: ParsedText }
-  | { readonly ok: false; readonly status: Status; readonly problem?: string };
+  { readonly ok: true; readonly value: ParsedText } | { readonly ok: false; readonly status: Status; readonly problem?: string };
 
 /** Models the apiserver's limit on request bodies. */
 export const MAX_BYTES = 3 * 1024 * 1024;

@@ -76,7 +76,7 @@ function allFields(type: StructType, fields: Fields): FieldSet {
     if (field !== undefined && value !== undefined)
       addChild(field.element, typeof value === 'object' ? everythingIn(field.type, value) : LEAF);
   }
-  if (type.always.length > 0) for (const field of type.always) if (fields[field.name] === undefined) addChild(field.element, LEAF);
+  for (const field of type.always) if (fields[field.name] === undefined) addChild(field.element, LEAF);
   return endNode(start, true, recentOf(type)) ?? LEAF;
 }
 

@@ -1,6 +1,6 @@
 // Tests patches. Repeats all recorded patches of a real cluster, and applies kubectl's patch between two random objects.
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { strategicMergePatch } from './strategic-merge-patch.ts';
@@ -48,8 +48,8 @@ describe('the patch that kubectl computes between two objects', () => {
     }),
   });
 
-  it('turns the first object into the second', () => {
-    fc.assert(
+  it('turns the first object into the second', async () => {
+    await fc.assert(
       fc.property(object, object, (first, second) => {
         const patch = threeWayPatch('Deployment', first, second, first);
         const merged = strategicMergePatch(deployments, first, patch);
@@ -59,8 +59,8 @@ describe('the patch that kubectl computes between two objects', () => {
     );
   });
 
-  it('is empty after it has been applied', () => {
-    fc.assert(
+  it('is empty after it has been applied', async () => {
+    await fc.assert(
       fc.property(object, object, (first, second) => {
         const merged = strategicMergePatch(deployments, first, threeWayPatch('Deployment', first, second, first));
         const live = merged.ok ? merged.value : {};

@@ -1,7 +1,7 @@
 // Compares decoded protobuf bodies of kubectl with the JSON bodies that older versions sent for the same commands.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kinds } from '../../../api/registry.ts';
 import { structOf, structOfKind } from '../../../api/shared/schema/schema-types.ts';
@@ -53,14 +53,14 @@ describe('a protobuf body', () => {
     expect(send(bytesOf(protobuf)).code).toBe(400);
   });
 
-  it('is decoded or rejected if it is damaged, without any other failure', () => {
+  it('is decoded or rejected if it is damaged, without any other failure', async () => {
     const damaged = fc.tuple(
       fc.constantFrom(...bodies),
       fc.array(fc.tuple(fc.nat(400), fc.nat(255)), { minLength: 1, maxLength: 6 }),
       fc.nat(400),
     );
     const seen = { decoded: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, ([{ protobuf }, changes, length]) => {
         const bytes = bytesOf(protobuf);
         for (const [at, byte] of changes) if (at > 3 && at < bytes.length) bytes[at] = byte;

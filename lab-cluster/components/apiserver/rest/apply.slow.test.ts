@@ -1,5 +1,5 @@
 // Tests of server-side apply: creation, owners, conflicts, force, removed fields, and errors.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Status } from '../../../api/shared/errors/status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../../../api/shared/object/object.ts';
@@ -279,8 +279,8 @@ describe('applies of random configurations', () => {
   const keys = ['a', 'b', 'c', 'd'];
   const data = fc.dictionary(fc.constantFrom(...keys), fc.constantFrom('1', '2'), { maxKeys: 4 });
 
-  it('are idempotent: the second writes nothing', () => {
-    fc.assert(
+  it('are idempotent: the second writes nothing', async () => {
+    await fc.assert(
       fc.property(data, data, (first, second) => {
         const lab = createApiLab();
         apply(lab, MAP, configMap(first), 'x');
@@ -291,9 +291,9 @@ describe('applies of random configurations', () => {
     );
   });
 
-  it('keep what each manager has applied last, and remove a field when its last owner omits it', () => {
+  it('keep what each manager has applied last, and remove a field when its last owner omits it', async () => {
     const step = fc.record({ manager: fc.constantFrom('x', 'y', 'z'), data });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 6 }), (steps) => {
         const lab = createApiLab();
         const configurations = new Map<string, Record<string, string>>();
@@ -324,8 +324,8 @@ describe('applies of random configurations', () => {
     );
   });
 
-  it('with disjoint fields have the same result in either order', () => {
-    fc.assert(
+  it('with disjoint fields have the same result in either order', async () => {
+    await fc.assert(
       fc.property(data, fc.subarray(keys, { minLength: 1, maxLength: 3 }), (values, chosen) => {
         // An empty map would be a field of its own, which both would own.
         const all: Record<string, string> = { a: '1', b: '1', c: '1', d: '1', ...values };

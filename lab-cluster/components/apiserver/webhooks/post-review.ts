@@ -47,7 +47,7 @@ export function* postReview(server: Server, config: ClientConfig, review: string
     const problem = 'unable to load root certificates: unable to parse bytes as PEM block';
     return { url, place, code: 0, tookMs: 0, problem, isUnsent: true };
   }
-  for (let step = first, tookMs = 0, retries = 0, requests = 1; ; ) {
+  for (let step = first, tookMs = 0, retries = 0, requests = 1; ;) {
     const answer = yield* callOut(server, { ...step, caBundle, timeoutMs: timeoutMs - tookMs, canStream: false }, ctx);
     tookMs += answer.tookMs;
     const way = { url, place: answer.place, code: answer.ok ? answer.code : 0 };

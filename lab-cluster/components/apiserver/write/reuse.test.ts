@@ -1,13 +1,13 @@
 // Tests that sharing parts between versions does not change any value.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cloneValue } from '../../../api/shared/object/equal-and-clone.ts';
 import { reuse } from './reuse.ts';
 
 describe('reuse', () => {
-  test('returns a value equal to the new one, for any two values', () => {
+  test('returns a value equal to the new one, for any two values', async () => {
     const json = fc.jsonValue({ maxDepth: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(json, json, (next, previous) => {
         const before = cloneValue(previous);
         expect(reuse(cloneValue(next), previous)).toEqual(next);

@@ -4,18 +4,7 @@ import { slot } from '../../../base/sim/machine.ts';
 
 /** `strings` is a list with commas, `stringArray` a flag that repeats, and `map` is `a=1,b=2`. A field of type `any` may have any content. */
 export type SettingType =
-  | 'string'
-  | 'bool'
-  | 'int'
-  | 'int32'
-  | 'uint'
-  | 'float'
-  | 'duration'
-  | 'ip'
-  | 'strings'
-  | 'stringArray'
-  | 'map'
-  | 'any';
+  'string' | 'bool' | 'int' | 'int32' | 'uint' | 'float' | 'duration' | 'ip' | 'strings' | 'stringArray' | 'map' | 'any';
 
 export interface Setting {
   /** A flag without its dashes, or the path of a field: `authentication.x509.clientCAFile`, `rules[].level`. */

@@ -34,10 +34,7 @@ export function readControllerManager(place: StartPlace): ControllerManagerStart
   checkCommonFlags(start);
   const chosen = chosenControllers(start.flags.list('controllers') ?? ['*'], start.release, start.notes);
   failWithAll([portProblem(start)]);
-  const path = flags.text('kubeconfig') ?? '';
-  // Simplified: the manifests of earlier releases have no --authentication-kubeconfig, and do not mount their kubeconfig.
-  const isEarlier = flags.text('authentication-kubeconfig') === undefined && flags.text('cluster-name') === undefined;
-  const client = clientOf(isEarlier ? { ...start, open: place.openOnHost } : start, path, OWN);
+  const client = clientOf(start, flags.text('kubeconfig') ?? '', OWN);
   const sockets = [delegatingSocket(start, 10_257, OWN)];
   checkElection(start);
   const wording: Wording = (problem) => ({

@@ -8,10 +8,11 @@ const MAPS = '/api/v1/namespaces/shop/configmaps';
 const API_SERVICE = '/apis/apiregistration.k8s.io/v1/apiservices/v1.resource.k8s.io';
 
 test.each([
-  { kubernetes: '1.34', generation: 1, isRegistered: false, left: ['of-a-policy'] },
-  { kubernetes: '1.37', isRegistered: true, left: [] },
-])('$kubernetes watches, collects and deletes a kind from its first object on', ({ isRegistered, left, ...options }) => {
-  const cluster = bootedCluster({ ...options, workers: 1 });
+  // 1.34 does not serve the kind of that owner.
+  { kubernetes: '1.34', left: ['of-a-policy'] },
+  { kubernetes: '1.37', left: [] },
+])('$kubernetes watches, collects and deletes a kind from its first object on', ({ kubernetes, left }) => {
+  const cluster = bootedCluster({ kubernetes, workers: 1 });
   const client = new ClusterClient(cluster);
   const names = (): readonly string[] => client.list(TEMPLATES).map(({ metadata }) => metadata.name);
   const isWatched = (): boolean => cluster.spans(0, cluster.nowUs, 100_000, true).some(({ object }) => object === 'resourceclaimtemplates');
@@ -19,7 +20,7 @@ test.each([
     client.post(TEMPLATES, { metadata: { name, ownerReferences }, spec: { spec: {} } });
   client.post('/api/v1/namespaces', { metadata: { name: 'shop' } });
   client.post(MAPS, { metadata: { name: 'a' } });
-  expect([isWatched(), client.get(API_SERVICE).kind === 'APIService']).toEqual([false, isRegistered]);
+  expect([isWatched(), client.get(API_SERVICE).kind === 'APIService']).toEqual([false, true]);
 
   create('of-a-map', { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid: client.get(`${MAPS}/a`).metadata.uid });
   create('of-a-policy', { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingAdmissionPolicy', name: 'absent', uid: '1' });

@@ -26,9 +26,7 @@ export interface JobEnd {
 }
 
 export type JobDeletion =
-  | { readonly rule: 'suspended' }
-  | { readonly rule: 'surplus'; readonly needed: number }
-  | { readonly rule: 'ended'; readonly end: JobEnd };
+  { readonly rule: 'suspended' } | { readonly rule: 'surplus'; readonly needed: number } | { readonly rule: 'ended'; readonly end: JobEnd };
 
 export type JobAct =
   | OwnerChange

@@ -31,7 +31,7 @@ export function countIndexes(indexes: Indexes): number {
 /** Binary search, because a large Job asks this for each of its pods. */
 export function hasIndex(indexes: Indexes, index: number): boolean {
   let low = 0;
-  for (let high = indexes.length; low < high; ) {
+  for (let high = indexes.length; low < high;) {
     const middle = (low + high) >> 1;
     if ((indexes[middle] as Interval).last >= index) high = middle;
     else low = middle + 1;
@@ -54,7 +54,7 @@ export function union(left: Indexes, right: readonly Interval[]): Indexes {
 /** The number of indexes that are in both sets. */
 export function countCommon(left: Indexes, right: Indexes): number {
   let count = 0;
-  for (let one = 0, other = 0; one < left.length && other < right.length; ) {
+  for (let one = 0, other = 0; one < left.length && other < right.length;) {
     const [a, b] = [left[one] as Interval, right[other] as Interval];
     count += Math.max(0, Math.min(a.last, b.last) - Math.max(a.first, b.first) + 1);
     if (a.last <= b.last) one += 1;

@@ -62,7 +62,7 @@ export function revisionDraft(
   };
 }
 
-/** Ignores the order of keys, which differs in the revisions of clusters that earlier releases saved. */
+/** Ignores the order of keys, because only the stored patch is sorted. */
 export function hasPatch(revision: ControllerRevision, patch: TemplatePatch): boolean {
   return deepEqual(revision.data, patch);
 }

@@ -1,6 +1,5 @@
 // One pass over a claim: finds a volume and binds the two, asks for a new volume, or says why the claim waits.
 // Models syncClaim of pkg/controller/volume/persistentvolume/pv_controller.go. A failed write is repeated at the next resync.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import type { PersistentVolumeClaim } from '../../../api/core/persistent-volume-claim/types.ts';
 import {
@@ -50,7 +49,7 @@ export function* syncClaim(tools: BinderTools, ctx: Context, key: string): Task<
     return done({ ...attempted(report), retryReason: written.status.message ?? '' });
   }
   const bound = memory.claims.get(key)?.status.phase;
-  const mayRebind = bound === 'Lost' && isCorrected(tools.sim, 'LostClaimsRebind');
+  const mayRebind = bound === 'Lost';
   if (bound === 'Pending' || mayRebind) memory.resync.add(key, { span: ctx.span, background: true });
   else memory.resync.remove(key);
   return done(report);

@@ -188,7 +188,7 @@ function* awaitTurn(etcd: Connection, name: Bytes, revision: number): Task<void>
 
 function* observe({ process, line, etcd }: Invocation, name: Bytes): Task<void> {
   const range = prefixRange(`${name}/`);
-  for (let shown: number | undefined; ; ) {
+  for (let shown: number | undefined; ;) {
     const { header, kvs: [leader] = [] } = yield* etcd.call('Range', { ...range, sort_target: BY_CREATION, limit: 1 });
     if (leader?.mod_revision !== shown) yield* process.print(keysText(line, [leader]));
     shown = leader?.mod_revision;

@@ -47,7 +47,7 @@ export function* follow(
   options: Message<'WatchCreate'>,
   take: (response: Message<'WatchResponse'>) => Task<'continue' | 'stop'>,
 ): Task<void> {
-  for (let nextRevision = options.start_revision ?? 0; ; ) {
+  for (let nextRevision = options.start_revision ?? 0; ;) {
     const { first, rest } = yield* etcd.stream('Watch', { create: { ...options, start_revision: nextRevision } });
     if (nextRevision === 0) nextRevision = (first.header?.revision ?? 0) + 1;
     for (let response: typeof first | undefined = first; response !== undefined; response = yield* rest.next()) {

@@ -1,5 +1,4 @@
 // `kubeadm upgrade plan`: says which versions run, and to which one the cluster can go. Models cmd/kubeadm/app/cmd/upgrade/plan.go.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { NEWEST_RELEASE } from '../../../api/shared/releases/release.ts';
 import type { Task } from '../../../base/sim/sim.ts';
@@ -28,7 +27,7 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   const series = `version in the v1.${minorOf(current)} series`;
   checkSimulated(stable);
   const remote = versionOf('stable', NEWEST_RELEASE);
-  if (wanted === undefined && stable !== remote && isCorrected(call.sim, 'WholeKubeadmUpgrade', release))
+  if (wanted === undefined && stable !== remote)
     yield* call.logWarning('version.go:260', `remote version is much newer: ${remote}; falling back to: stable-${release.minor}`, 'I');
   yield* call.say(
     '[upgrade] Fetching available versions to upgrade to',
@@ -42,7 +41,7 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   const running = [
     ...(yield* runningVersions(api)),
     { component: 'kube-proxy', node: '', version: current.slice(1) },
-    { component: 'CoreDNS', node: '', version: yield* dnsVersion(call, api) },
+    { component: 'CoreDNS', node: '', version: yield* dnsVersion(api) },
   ];
   yield* call.say(
     ...(isNewer(patch, current) ? offer(call, running, patch, series) : []),
@@ -55,8 +54,7 @@ export function* planUpgrade(call: Call, api: Api): Task<void> {
   );
 }
 
-function* dnsVersion({ sim, release }: Call, api: Api): Task<string> {
-  if (!isCorrected(sim, 'WholeKubeadmUpgrade', release)) return release.table.images.coredns;
+function* dnsVersion(api: Api): Task<string> {
   const dns = yield* api.get(deployments, NAMESPACE, 'coredns');
   return (dns.ok ? dns.value.spec.template.spec.containers[0]?.image?.replace(/^.*:/, '') : undefined) ?? '';
 }

@@ -1,5 +1,4 @@
 // `kubeadm upgrade`: takes the control plane and the files of a node to another release. Models cmd/kubeadm/app/cmd/upgrade.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { findEdits } from '../../../base/text/line-edits.ts';
 import { unifiedDiff } from '../../../unix/tools/text/diff/unified.ts';
@@ -59,7 +58,6 @@ const controlPlane: Phase<Upgrade> = {
 const kubeconfig: Phase<Upgrade> = {
   name: 'kubeconfig',
   summary: "Points a control-plane node's kubelet at the API server of its own node",
-  isIn: (kubeadm, sim) => isCorrected(sim, 'WholeKubeadmUpgrade', kubeadm),
   *run({ call, cluster: { controlPlaneEndpoint }, local, isControlPlane }) {
     if (!isControlPlane) return yield* call.say('[upgrade/kubeconfig] Skipping phase. Not a control plane node.');
     const text = call.readFile(KUBELET_CONF) ?? '';
@@ -137,7 +135,6 @@ const apply = workflowCommand<Upgrade>({
     {
       name: 'upload-config/kubelet',
       summary: 'Writes the ConfigMap kubelet-config',
-      isIn: (kubeadm, sim) => isCorrected(sim, 'WholeKubeadmUpgrade', kubeadm),
       *run({ call, api }) {
         yield* uploadKubelet(call, api, yield* files.storedKubeletConfiguration(api, 'failed to get component configs'));
       },

@@ -37,9 +37,7 @@ export function clientProfile(commonName: string, organizations: readonly string
 
 /** The paths below the folder of certificates, without `.crt`. */
 export type CertificateName =
-  | `apiserver${'' | '-kubelet-client' | '-etcd-client'}`
-  | 'front-proxy-client'
-  | `etcd/${'server' | 'peer' | 'healthcheck-client'}`;
+  `apiserver${'' | '-kubelet-client' | '-etcd-client'}` | 'front-proxy-client' | `etcd/${'server' | 'peer' | 'healthcheck-client'}`;
 
 export function certificateProfiles(node: NodeNames): Readonly<Record<CertificateName, Profile>> {
   const { nodeName, advertiseAddress } = node;

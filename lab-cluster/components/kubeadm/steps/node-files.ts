@@ -17,7 +17,6 @@ import type { ClusterConfiguration } from '../installed/cluster-configuration.ts
 import { CONTROL_PLANE_LABELS, CONTROL_PLANE_TAINTS } from '../installed/cluster-objects.ts';
 import { controlPlaneComponents, manifestOf } from '../installed/control-plane-pods.ts';
 import { surroundingsOf } from '../installed/surroundings.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { noticeStaticPods } from '../../node/kubelet/static-pod-sources.ts';
 import type { PkiPlace } from '../pki-phases.ts';
 import { type Call, fail } from '../subcommand.ts';
@@ -69,7 +68,7 @@ export function manifestFor(
 export function writeManifest(call: Call, component: string, text: string): void {
   call.writeFile(`${MANIFESTS}/${component}.yaml`, text);
   surroundingsOf(call.sim.machine).updateRole();
-  if (isCorrected(call.sim, 'KubeadmManifestsNoticed')) noticeStaticPods(call.sim.machine, call.ctx);
+  noticeStaticPods(call.sim.machine, call.ctx);
 }
 
 export function* storedKubeletConfiguration(api: Api, failure: string): Task<string> {

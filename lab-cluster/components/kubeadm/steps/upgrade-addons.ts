@@ -1,5 +1,4 @@
 // Gives CoreDNS and kube-proxy their new images. Simplified: a real kubeadm writes their objects again, and migrates the Corefile.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { daemonSets } from '../../../api/apps/daemon-set/kind.ts';
 import { deployments } from '../../../api/apps/deployment/kind.ts';
 import { configMaps } from '../../../api/core/config-map/kind.ts';
@@ -26,14 +25,12 @@ export function* upgradeAddon({ call, cluster }: ControlPlaneMachine, api: Api, 
       `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.map(({ node }) => node).join(' ')}] have not been upgraded`,
     );
   if (title === 'kube-proxy' && call.release.has('ExplicitProxyMode')) yield* nameProxyMode(call, api);
-  if (title === 'kube-proxy' || isCorrected(call.sim, 'WholeKubeadmUpgrade', call.release)) {
-    const kind = title === 'CoreDNS' ? deployments : daemonSets;
-    const containers = [{ name, image: imageOf(name, cluster, call.release) }];
-    const patched = yield* insist(call, () => api.patch(kind, NAMESPACE, name, { spec: { template: { spec: { containers } } } }));
-    if (!patched.ok && patched.code === 404)
-      return yield* call.say(`[upgrade/addon] Skipping the addon/${name} phase. The cluster has no ${title}.`);
-    must(patched, `unable to update ${kind.kind}`);
-  }
+  const kind = title === 'CoreDNS' ? deployments : daemonSets;
+  const containers = [{ name, image: imageOf(name, cluster, call.release) }];
+  const patched = yield* insist(call, () => api.patch(kind, NAMESPACE, name, { spec: { template: { spec: { containers } } } }));
+  if (!patched.ok && patched.code === 404)
+    return yield* call.say(`[upgrade/addon] Skipping the addon/${name} phase. The cluster has no ${title}.`);
+  must(patched, `unable to update ${kind.kind}`);
   yield* call.say(`[addons] Applied essential addon: ${title}`);
 }
 

@@ -1,6 +1,5 @@
 // Replaces the static pods of a control-plane node one by one, and goes back if one fails.
 // Models cmd/kubeadm/app/phases/upgrade/staticpods.go.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { pods } from '../../../api/core/pod/kind.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import { secondText } from '../../../base/x509/certificate.ts';
@@ -40,8 +39,7 @@ export function* upgradePods(machine: ControlPlaneMachine, api: Api): Task<void>
     const path = `${MANIFESTS}/${name}.yaml`;
     const old = call.readFile(path) ?? fail(`failed to read manifest for "${path}": open ${path}: no such file or directory`);
     const wanted = call.release.table.images.etcd;
-    const present =
-      (isCorrected(call.sim, 'WholeKubeadmUpgrade', call.release) ? /image: \S+:([\w.-]+)/.exec(old)?.[1] : undefined) ?? wanted;
+    const present = /image: \S+:([\w.-]+)/.exec(old)?.[1] ?? wanted;
     if (name === 'etcd' && isNewer(present, wanted)) {
       yield* call.say(
         `[upgrade/etcd] Non fatal issue encountered during upgrade: the desired etcd version "${wanted}" is older than the currently installed "${present}". Skipping etcd upgrade`,

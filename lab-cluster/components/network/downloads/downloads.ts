@@ -14,14 +14,8 @@ const CALICO = `(?:${RAW}/projectcalico/calico/${REF}|(?:docs.projectcalico.org|
 const INGRESS = `${RAW}/kubernetes/ingress-nginx/${REF}/deploy/static/provider`;
 const NOTICE = '# A short stand-in of kubelab for the manifest at this URL, the same for every version. It is not for real clusters.\n';
 
-/** The generation of the cluster that gets a file. */
-export interface Generation {
-  isCorrected(name: 'MetalLbWebhook'): boolean;
-}
-const NEWEST: Generation = { isCorrected: () => true };
-
 /** A pattern for the URL without its scheme, in which a dot is a dot, and the text. */
-const DOWNLOADS: readonly (readonly [string, (generation: Generation) => string])[] = [
+const DOWNLOADS: readonly (readonly [string, () => string])[] = [
   [`github.com/(?:flannel-io|coreos)/flannel/${RELEASE}/kube-flannel.yml`, () => textOf('flannel')],
   [`${RAW}/(?:flannel-io|coreos)/flannel/${REF}/Documentation/kube-flannel.yml`, () => textOf('flannel')],
   [`${CALICO}/calico.yaml`, () => textOf('calico')],
@@ -39,7 +33,7 @@ const DOWNLOADS: readonly (readonly [string, (generation: Generation) => string]
   ...(['cloud', 'baremetal', 'kind'] as const).map(
     (provider) => [`kubelab.example/traefik/${provider}.yaml`, () => ingressController('Traefik', { provider })] as const,
   ),
-  [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, (generation) => metalLb(generation.isCorrected('MetalLbWebhook'))],
+  [`${RAW}/metallb/metallb/${REF}/config/manifests/metallb-native.yaml`, metalLb],
   [`github.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install.yaml`, () => textOf('crds')],
   [`${RAW}/rancher/local-path-provisioner/${REF}/deploy/local-path-storage.yaml`, () => withoutDefault(textOf('local-path-storage'))],
   ...['DeviceClass', 'ServiceAccount', 'ClusterRole', 'ClusterRoleBinding', 'PriorityClass', 'DaemonSet'].map(
@@ -65,15 +59,15 @@ const OVERLAYS: readonly (readonly [RegExp, string])[] = [
 
 export const downloads = {
   /** Undefined if the simulated internet has no file at this URL. */
-  find(url: string, generation = NEWEST): string | undefined {
+  find(url: string): string | undefined {
     const place = url.replace(/^https?:\/\/|[?#].*$/g, '');
     const make = DOWNLOADS.find(([pattern]) => new RegExp(`^${pattern.replaceAll('.', '\\.')}$`).test(place))?.[1];
-    return make && `${NOTICE}${make(generation)}`;
+    return make && `${NOTICE}${make()}`;
   },
   /** `folder`: `OWNER/REPOSITORY/PATH` on GitHub. */
-  findOverlay(folder: string, generation = NEWEST): string | undefined {
+  findOverlay(folder: string): string | undefined {
     const overlay = OVERLAYS.find(([pattern]) => pattern.test(folder));
-    return overlay && downloads.find(folder.replace(...overlay), generation);
+    return overlay && downloads.find(folder.replace(...overlay));
   },
   /** `address` has no scheme. */
   findArchive: (address: string): string | undefined => etcdRelease(address) ?? releasedPackage(address),

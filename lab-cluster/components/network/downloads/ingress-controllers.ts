@@ -18,7 +18,8 @@ export function ingressController(name: IngressController['name'], variant: Ingr
 
 /** On minikube, it has the values that the add-on gives to the chart. Its Ingresses get an address only from `minikube tunnel`. */
 function traefik({ provider }: IngressVariant): string {
-  const sample = textOf('traefik');
+  // As in the chart, Ingresses may name Middlewares.
+  const sample = textOf('traefik').replace(/^( +- )--providers\./m, '$1--providers.kubernetescrd\n$&');
   const publishing = (option: string): string =>
     sample.replace('type: LoadBalancer', 'type: NodePort').replace(/--providers.*publishedservice=.*/, `${PROVIDER}.${option}`);
   if (provider === 'cloud') return sample;

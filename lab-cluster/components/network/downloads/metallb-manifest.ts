@@ -12,9 +12,6 @@ const PROBE = `          readinessProbe:
 `;
 const WEBHOOK_PORT = '            - { name: webhook-server, containerPort: 9443 }\n';
 const KEY_VARIABLE = / {12}- name: METALLB_ML_SECRET_KEY\n(?: {14}.*\n)+/;
-const OPTIONAL_KEY = `                  # The controller creates it. Speakers that start earlier do not wait for it.
-                  optional: true
-`;
 const KEY_FILE = `            - { name: METALLB_ML_SECRET_KEY_PATH, value: /etc/ml_secret_key }
           volumeMounts:
             - { name: memberlist, mountPath: /etc/ml_secret_key, readOnly: true }
@@ -27,17 +24,16 @@ const SPEAKER_POD = `      tolerations:
         - { name: memberlist, secret: { secretName: memberlist } }
 `;
 
-export function metalLb(isCorrected: boolean): string {
+export function metalLb(): string {
   const objects = textOf('metallb')
     .replace(/^# (?!Adapted).*\n/gm, '')
     .split('---\n')
     .filter((object) => !object.includes('\nkind: ConfigMap\n'))
     .map((object) => object.replace('\nrules:\n', `$&${RULE}`).replace(':v0.12.1', ':v0.15.2').replace(', --config=config', ''));
-  if (!isCorrected) return [textOf('metallb-old-kinds'), ...objects].join('---\n').replace(KEY_VARIABLE, `$&${OPTIONAL_KEY}`);
   return [...metalLbKinds(), ...objects.map(completed), textOf('metallb-webhook')].join('---\n');
 }
 
-/** Adds to the controller and the speakers what earlier generations lacked. */
+/** Adds to the controller and the speakers what the sample's release does not have yet. */
 function completed(object: string): string {
   const ports = '          ports:\n';
   if (object.includes('\nkind: Deployment\n')) return object.replace(ports, `${PROBE}$&${WEBHOOK_PORT}`);

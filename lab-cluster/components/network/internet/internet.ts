@@ -8,8 +8,6 @@ import { runHttpServer } from '../../../unix/servers/http-program.ts';
 import { type Certificate, certificateDate } from '../../../unix/sockets/certificate.ts';
 import { closeSockets, setStartServer } from '../../../unix/sockets/machine-sockets.ts';
 import type { DnsQuery } from '../dns-records.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
-import type { Generation } from '../downloads/downloads.ts';
 import { loadDownloads } from '../downloads/load-downloads.ts';
 import { launchServer } from '../machine-server.ts';
 import { queryAddress } from '../name-servers.ts';
@@ -47,7 +45,7 @@ export function startInternet(sim: Sim): void {
           // wget shows no body of an error.
           reasons: { 404: NOT_IN_SIMULATED_INTERNET },
           *handle(request) {
-            return answer(site, request, { isCorrected: (name) => isCorrected(sim, name) });
+            return answer(site, request);
           },
         }),
     });
@@ -72,16 +70,12 @@ function* showCertificate({ clock }: Sim, { name, address }: Site): Task<Certifi
 }
 
 /** A download of any other real file than those in `downloads/` gets 404, so that it fails instead of giving wrong content. */
-function answer(
-  { name, movedTo, pages }: Site,
-  { path, port, target }: Pick<HttpRequest, 'path' | 'port' | 'target'>,
-  generation?: Generation,
-): HttpResponse {
+function answer({ name, movedTo, pages }: Site, { path, port, target }: Pick<HttpRequest, 'path' | 'port' | 'target'>): HttpResponse {
   const origin = port === HTTPS_PORT ? movedTo?.https : movedTo?.http;
   if (origin !== undefined) {
     return { ...textResponse('', 301), headers: [['Location', `${origin}${target}`]] };
   }
-  const manifest = /\.ya?ml$/.test(path) ? loadDownloads().find(`${name}${path}`, generation) : undefined;
+  const manifest = /\.ya?ml$/.test(path) ? loadDownloads().find(`${name}${path}`) : undefined;
   if (manifest !== undefined) return textResponse(toBytes(manifest));
   if (/\.ya?ml$/.test(path)) return textResponse(`404: kubelab has no stand-in for this manifest.\n`, 404);
   if (name === 'pkgs.k8s.io' && /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(path))

@@ -179,7 +179,7 @@ export function checkOverlaps(pools: readonly Pool[]): void {
 /** MetalLB splits a range into the fewest CIDR blocks, and its messages name those. */
 function blocksOf([from, last]: readonly [number, number]): readonly AddressRange[] {
   const blocks: AddressRange[] = [];
-  for (let first = from; first <= last; ) {
+  for (let first = from; first <= last;) {
     let size = 1;
     while (first % (size * 2) === 0 && first + size * 2 - 1 <= last) size *= 2;
     blocks.push({ first, size });

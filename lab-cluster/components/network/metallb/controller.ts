@@ -3,7 +3,6 @@
 import { services } from '../../../api/core/service/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { done, type Outcome, retry, startReconcileLoop } from '../../client/reconcile-loop.ts';
 import { createWorkQueue, type WorkQueue } from '../../client/work-queue.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
@@ -11,7 +10,7 @@ import { type Allocated, Allocator, type Demand } from './allocator.ts';
 import type { MetalLbConfig } from './config.ts';
 import { type ConfigReader, followConfig } from './follow-config.ts';
 import { createMemberSecret } from './member-secret.ts';
-import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
+import { createTools, isOfOwnClass, type MetalLbOptions, type MetalLbTools } from './program.ts';
 import { poolProblem, type Resource } from './resources.ts';
 import { addressAssigned, type Assignment } from './decisions.ts';
 import { objectGone } from '../../client/routine-decisions.ts';
@@ -48,8 +47,7 @@ export function startMetalLbController(sim: Sim, options: MetalLbOptions): void 
   if (secret !== '') sim.spawn(createMemberSecret(tools, sim.startedBy, names));
   const run = function* (): Task<void> {
     const listed = yield* followConfig(tools, { namespace: options.namespace, kinds: [], take });
-    if (isCorrected(sim, 'MetalLbWebhook'))
-      options.checkReviews((path, pool) => (path === POOL_WEBHOOK ? poolProblem(pool as Resource, listed, options.namespace) : undefined));
+    options.checkReviews((path, pool) => (path === POOL_WEBHOOK ? poolProblem(pool as Resource, listed, options.namespace) : undefined));
     tools.log('info', { event: 'stateSynced', msg: 'controller synced, can allocate IPs now' });
     keepAddresses(state);
     const reconcile = (ctx: Context, key: string): Task<Outcome> => assignAddress(state, ctx, key);
@@ -66,10 +64,11 @@ function setConfig(state: State, { pools }: MetalLbConfig, source: 'configMap' |
 }
 
 /** Before it gives new addresses, it must know those that it gave before its start. */
-function keepAddresses({ allocator, informers }: State): void {
+function keepAddresses(state: State): void {
+  const { allocator, informers } = state;
   for (const service of informers.informer(services).list()) {
     const ip = addressOf(service);
-    if (service.spec.type === 'LoadBalancer' && ip !== undefined) allocator.assign(demandOf(service), ip);
+    if (service.spec.type === 'LoadBalancer' && ip !== undefined && isOfOwnClass(service, state)) allocator.assign(demandOf(service), ip);
   }
 }
 
@@ -77,6 +76,8 @@ function* assignAddress(state: State, ctx: Context, key: string): Task<Outcome> 
   const { allocator, informers, recorder } = state;
   const service = informers.informer(services).get(key);
   if (service === undefined) return done(objectGone({ kind: 'service', key }));
+  if (service.spec.type === 'LoadBalancer' && !isOfOwnClass(service, state))
+    return done(addressAssigned({ type: 'foreign', key, className: service.spec.loadBalancerClass }));
   if (!state.isConfigured)
     return done(
       addressAssigned({ type: 'unconfigured', key, isWanted: service.spec.type === 'LoadBalancer' && addressOf(service) === undefined }),
@@ -121,6 +122,11 @@ function allocate(allocator: Allocator, service: Service): Allocated {
   const demand = demandOf(service);
   const { pool, address } = wishesOf(service);
   if (address === undefined) return allocator.allocate(demand, pool);
+  if (annotationOf(service, 'loadBalancerIPs') !== '' && service.spec.loadBalancerIP)
+    return { ok: false, problem: 'service can not have both metallb.io/loadBalancerIPs and svc.Spec.LoadBalancerIP' };
+  const ownPool = allocator.poolOf(address)?.name;
+  if (pool !== undefined && ownPool !== undefined && ownPool !== pool)
+    return { ok: false, problem: `requested loadBalancer IP(s) ["${address}"] is not compatible with requested address pool ${pool}` };
   const problem = allocator.assign(demand, address);
   return problem === undefined ? { ok: true, ip: address } : { ok: false, problem };
 }

@@ -5,13 +5,21 @@ import { defineDecision } from '../../../base/sim/decision.ts';
 export type Assignment = { readonly key: string; readonly isWritten?: boolean } & (
   | { readonly type: 'unconfigured'; readonly isWanted: boolean }
   | { readonly type: 'unneeded'; readonly serviceType: string }
+  | { readonly type: 'foreign'; readonly className: string | undefined }
   | { readonly type: 'kept'; readonly ip: string }
   /** `error` is that of MetalLB's event. */
   | { readonly type: 'failed'; readonly error: string }
   | { readonly type: 'given'; readonly ip: string; readonly pool: string }
 );
 
-const OUTCOMES = { unconfigured: 'waits', unneeded: 'unchanged', kept: 'unchanged', failed: 'failed', given: 'acted' } as const;
+const OUTCOMES = {
+  unconfigured: 'waits',
+  unneeded: 'unchanged',
+  foreign: 'unchanged',
+  kept: 'unchanged',
+  failed: 'failed',
+  given: 'acted',
+} as const;
 
 export const addressAssigned = defineDecision<Assignment>({
   name: 'metallb.assign',
@@ -28,6 +36,11 @@ export const addressAssigned = defineDecision<Assignment>({
       }
       case 'unneeded':
         return { saw: `service ${key} is of type ${facts.serviceType}`, decided: 'it needs no address', wrote };
+      case 'foreign': {
+        const has = facts.className === undefined ? 'has no loadBalancerClass' : `has the loadBalancerClass ${facts.className}`;
+        const note = `MetalLB ignores ${service}: it ${has}, which doesn't match MetalLB's --lb-class.`;
+        return { saw: `service ${key} ${has}`, decided: 'leave it to another controller', note };
+      }
       case 'kept':
         return { saw, decided: `it keeps ${facts.ip}` };
       case 'failed':
@@ -43,6 +56,7 @@ export const addressAssigned = defineDecision<Assignment>({
 const SILENCES = {
   gone: (key = '') => `service ${key} is gone`,
   noAddress: () => 'it has no address of a load balancer',
+  foreign: () => 'its loadBalancerClass is that of another controller',
   noPool: (ip = '') => `no pool has ${ip}`,
   unselected: (pool = '') => `no advertisement of pool ${pool} selects this node`,
   excluded: () => `this node has the label ${EXCLUDE_FROM_BALANCERS}`,

@@ -43,7 +43,7 @@ export class Members {
     this.#known = nodes;
     yield* this.#join(start);
     const ctx: Context = { span: start.span, background: true };
-    for (let failedMs = 0; ; ) {
+    for (let failedMs = 0; ;) {
       yield* sleep(this.#sim, EVERY_MS, true);
       const next = this.#next;
       if (next === undefined) {

@@ -26,8 +26,11 @@ const SERVICES = '/api/v1/namespaces/default/services';
 const CONFIG = '/api/v1/namespaces/metallb-system/configmaps/config';
 const rng = createRng(1, 'packets');
 
-function expose(name: string, fields: object = {}): void {
-  client.post(SERVICES, { metadata: { name }, spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }], ...fields } });
+function expose(name: string, fields: object = {}, annotations = {}): void {
+  client.post(SERVICES, {
+    metadata: { name, annotations },
+    spec: { type: 'LoadBalancer', selector: { app: 'web' }, ports: [{ port: 80 }], ...fields },
+  });
 }
 
 const addressOf = (name: string): string | undefined => client.get<Service>(`${SERVICES}/${name}`).status.loadBalancer.ingress?.[0]?.ip;
@@ -107,4 +110,16 @@ test('a Service gets the address that it names, or an event that says why not', 
   client.delete(`${SERVICES}/named`);
   client.run(5);
   expect(addressOf('taken')).toBe('10.0.250.2');
+});
+
+test.each([
+  ['the class of another controller', { loadBalancerClass: 'example.com/other' }, {}, []],
+  ['two wishes for an address', { loadBalancerIP: '10.0.250.2' }, { 'metallb.io/loadBalancerIPs': '10.0.250.2' }, ['can not have both']],
+  ['an address outside its pool', { loadBalancerIP: '10.0.250.2' }, { 'metallb.io/address-pool': 'other' }, ['is not compatible with']],
+])('a Service with %s stays pending', (_, fields, annotations, errors) => {
+  expose('odd', fields, annotations);
+  expose('plain');
+  client.run(5);
+  expect([addressOf('odd'), addressOf('plain')]).toEqual([undefined, '10.0.250.1']);
+  expect(eventsOf('odd', 'AllocationFailed')).toEqual(errors.map((error) => expect.stringContaining(error)));
 });

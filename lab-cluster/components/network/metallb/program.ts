@@ -1,11 +1,12 @@
 // What MetalLB's controller and speakers have in common: their start, their client and the format of their logs.
+import type { Service } from '../../../api/core/service/types.ts';
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Client, Transport } from '../../client/client.ts';
 import { createEventRecorder, type EventRecorder } from '../../client/event-recorder.ts';
 import { createInformerFactory, type InformerFactory } from '../../client/informer-factory.ts';
 import { createClient } from '../../client/rest-client.ts';
 import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import { scanFlags } from '../../../base/text/flags.ts';
 import { type ApiServiceCaller, apiCertificateProblem, dialApiService, isApiServiceSilent } from '../api-service.ts';
 
 /** What a program knows of its container. */
@@ -25,6 +26,7 @@ export interface MetalLbOptions {
 
 export interface MetalLbTools {
   readonly sim: Sim;
+  readonly argv: readonly string[];
   readonly client: Client;
   readonly recorder: EventRecorder;
   readonly informers: InformerFactory;
@@ -45,7 +47,6 @@ interface Container extends ApiServiceCaller {
  * Models New of internal/k8s/k8s.go in MetalLB 0.15. Simplified: older releases do the same, and the log has only the end of the error.
  */
 export function startWithApiService(sim: Sim, container: Container, start: () => void): void {
-  if (!isCorrected(sim, 'AddOnsNeedApiService')) return start();
   if (!isApiServiceSilent(container) && apiCertificateProblem(sim, container) === undefined) return start();
   container.failProbes(({ port }) => `dial tcp ${container.sandbox.ip}:${port}: connect: connection refused`);
   const dial = function* (): Task<void> {
@@ -61,10 +62,19 @@ export function startWithApiService(sim: Sim, container: Container, start: () =>
   sim.spawn(dial());
 }
 
-export function createTools(sim: Sim, component: string, { transport, user, print }: MetalLbOptions): MetalLbTools {
+/** Without --lb-class, MetalLB serves only the Services that have no class. */
+export function isOfOwnClass({ spec }: Service, { argv }: Pick<MetalLbOptions, 'argv'>): boolean {
+  const find = (written: string): string | undefined => (/^--?lb-class$/.test(written) ? written : undefined);
+  const tokens = [...scanFlags(argv, { style: 'go', find, valueKind: () => 'required' })];
+  const ownClass = tokens.findLast((token) => token.type === 'flag')?.value ?? '';
+  return (spec.loadBalancerClass ?? '') === ownClass;
+}
+
+export function createTools(sim: Sim, component: string, { transport, user, argv, print }: MetalLbOptions): MetalLbTools {
   const client = createClient(sim, transport, { name: component, user, userAgent: `${component}/v0.12.1` });
   return {
     sim,
+    argv,
     client,
     recorder: createEventRecorder(sim, client, { component }),
     informers: createInformerFactory(sim, client),

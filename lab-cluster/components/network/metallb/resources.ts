@@ -39,13 +39,14 @@ export interface Resource extends KubeObject {
 
 export type Listed = (kind: ResourceKind) => readonly Resource[];
 
-/** The restrictions that a speaker obeys. They depend on its release, its flags and the cluster's generation. */
+/** The restrictions that a speaker obeys. They depend on its release and its flags. */
 export interface Restrictions {
-  readonly excludesNodes?: boolean;
-  readonly checksInterfaces?: boolean;
+  readonly excludesNodes: boolean;
 }
 
-export function configOfResources(listed: Listed, { excludesNodes, checksInterfaces }: Restrictions = {}): Parsed<MetalLbConfig> {
+/** The controller has no restrictions. Only a speaker looks at interfaces and nodes. */
+export function configOfResources(listed: Listed, restrictions?: Restrictions): Parsed<MetalLbConfig> {
+  const [checksInterfaces, excludesNodes] = [restrictions !== undefined, restrictions?.excludesNodes === true];
   return parsedBy(() => {
     const sorted = listed('IPAddressPool').toSorted((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1));
     const pools = sorted.map((pool) => poolFrom(pool, listed, checksInterfaces));

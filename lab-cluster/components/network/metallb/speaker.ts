@@ -7,7 +7,6 @@ import { pods } from '../../../api/core/pod/kind.ts';
 import { services } from '../../../api/core/service/kind.ts';
 import type { Service } from '../../../api/core/service/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { hexOf } from '../../../base/text/byte-text.ts';
 import { sha256 } from '../../../base/text/digest.ts';
 import { done, type Outcome, startReconcileLoop } from '../../client/reconcile-loop.ts';
@@ -18,7 +17,7 @@ import { BgpSessions } from './bgp-sessions.ts';
 import { type MetalLbConfig, poolOf, type Pool } from './config.ts';
 import { followConfig } from './follow-config.ts';
 import { Members } from './members.ts';
-import { createTools, type MetalLbOptions, type MetalLbTools } from './program.ts';
+import { createTools, isOfOwnClass, type MetalLbOptions, type MetalLbTools } from './program.ts';
 import { addressAnnounced, announceFailed, notAnnounced, type Silence, silenceText } from './decisions.ts';
 
 const LABELS = 'app=metallb,component=speaker';
@@ -55,7 +54,7 @@ export function startSpeaker(sim: Sim, options: MetalLbOptions, isBefore: (relea
     for (const service of known.list()) queue.add(keyOf(service), ctx);
   };
   const members = new Members(sim, node, enqueueAll);
-  const namesProtocol = isCorrected(sim, 'ProtocolInSpeakerEvent') && !isBefore('0.13');
+  const namesProtocol = !isBefore('0.13');
   const state: State = {
     ...tools,
     node,
@@ -78,10 +77,8 @@ export function startSpeaker(sim: Sim, options: MetalLbOptions, isBefore: (relea
   };
   const run = function* (): Task<void> {
     const { namespace, argv } = options;
-    const isRestricted = isCorrected(sim, 'SpeakerRestrictions');
     const restrictions = {
-      checksInterfaces: isRestricted,
-      excludesNodes: isRestricted && !isBefore('0.14') && !argv.some((word) => IGNORES_EXCLUSION.test(word)),
+      excludesNodes: !isBefore('0.14') && !argv.some((word) => IGNORES_EXCLUSION.test(word)),
     };
     yield* followConfig(tools, { namespace, kinds: ['L2Advertisement', 'BGPAdvertisement', 'BGPPeer', 'Node'], restrictions, take });
     const labelSelector = options.variable('METALLB_ML_LABELS') || LABELS;
@@ -135,6 +132,7 @@ function* announce(state: State, ctx: Context, key: string): Task<Outcome> {
 function wantedFor(state: State, service: Service): Announcement | Silence {
   const ip = service.status.loadBalancer.ingress?.[0]?.ip;
   if (service.spec.type !== 'LoadBalancer' || ip === undefined) return { reason: 'noAddress' };
+  if (!isOfOwnClass(service, state)) return { reason: 'foreign' };
   const pool = state.config && poolOf(state.config.pools, ip);
   if (pool === undefined) return { reason: 'noPool', name: ip };
   if (pool.nodes?.includes(state.node) === false) return { reason: 'unselected', name: pool.name };

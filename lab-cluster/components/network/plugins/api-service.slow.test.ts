@@ -8,8 +8,8 @@ const CALICO = 'https://raw.githubusercontent.com/projectcalico/calico/v3.30.3/m
 const RANGE = '--pod-network-cidr=10.244.0.0/16';
 const READY_DNS = 'kubectl get deployment coredns -n kube-system -o jsonpath={.status.readyReplicas}';
 
-function withoutKubeProxy(options: { readonly generation?: number } = {}): (script: string) => string {
-  const shell = new ScriptRunner(bootedCluster({ ...options, preset: 'bare', workers: 1, addons: true }), {});
+function withoutKubeProxy(): (script: string) => string {
+  const shell = new ScriptRunner(bootedCluster({ preset: 'bare', workers: 1, addons: true }), {});
   shell.run(`ssh control-plane 'modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1'
     ssh control-plane kubeadm init ${RANGE} --skip-phases=addon/kube-proxy`);
   return (script) => shell.run(script).output;
@@ -34,18 +34,12 @@ test('Flannel starts without kube-proxy if it is given the address of the API se
   expect(type('kubectl logs -n kube-flannel ds/kube-flannel-ds')).toContain('Wrote subnet file');
 });
 
-test('in generation 6, Flannel starts without kube-proxy', () => {
-  const type = withoutKubeProxy({ generation: 6 });
-  type(`kubectl apply -f ${FLANNEL}; sleep 60`);
-  expect(type('kubectl logs -n kube-flannel ds/kube-flannel-ds')).toContain('Wrote subnet file');
-});
-
 describe("if the API server's certificate lacks the address of the Service", () => {
   const RANGES = `${RANGE} --service-cidr=10.100.0.0/16`;
   const X509 = 'tls: failed to verify certificate: x509: certificate is valid for 10.96.0.1, 10.0.0.10, not 10.100.0.1';
 
-  function withFlannel(options: { readonly generation?: number } = {}): (script: string) => string {
-    const shell = new ScriptRunner(bootedCluster({ ...options, preset: 'bare', workers: 1, addons: true }), {});
+  function withFlannel(): (script: string) => string {
+    const shell = new ScriptRunner(bootedCluster({ preset: 'bare', workers: 1, addons: true }), {});
     shell.run(`ssh control-plane 'modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1; kubeadm init phase certs all'
       ssh control-plane kubeadm init ${RANGES} --skip-phases=certs; kubectl apply -f ${FLANNEL}; sleep 60`);
     return (script) => shell.run(script).output;
@@ -71,9 +65,5 @@ describe("if the API server's certificate lacks the address of the Service", () 
       kubectl taint nodes control-plane node-role.kubernetes.io/control-plane-
       kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml; sleep 120`);
     expect(type('kubectl logs --previous -n metallb-system deployment/controller')).toContain(X509);
-  });
-
-  test('in generation 7, both work', () => {
-    expect(withFlannel({ generation: 7 })(READY_DNS)).toBe('2');
   });
 });

@@ -7,7 +7,8 @@ import { sleep } from '../../../base/sim/task.ts';
 import { programFile } from '../../../unix/system/executable.ts';
 import { POD_CIDR_SLOT } from '../cni.ts';
 import { loadDownloads } from '../downloads/load-downloads.ts';
-import { apiServiceProblem, type PluginHost, writeToNode } from './plugin-host.ts';
+import { dialApiService } from '../api-service.ts';
+import { type PluginHost, writeToNode } from './plugin-host.ts';
 
 const DEFAULT_POOL = '192.168.0.0/16';
 const BLOCK_SIZE = 256;
@@ -21,7 +22,7 @@ export function* installCalico(sim: Sim, host: PluginHost): Task<void> {
   if (!host.argv.includes('-upgrade')) {
     for (const name of ['calico', 'calico-ipam']) writeToNode(host, `/host/opt/cni/bin/${name}`, programFile(name, 'gnu'), 0o755);
     const tokenPath = `/api/v1/namespaces/${host.pod.namespace}/serviceaccounts/calico-cni-plugin/token`;
-    const unreachable = yield* apiServiceProblem(sim, host, tokenPath);
+    const unreachable = yield* dialApiService(sim, host, tokenPath);
     if (unreachable !== undefined) {
       host.print(`Unable to create token for CNI kubeconfig error=Post ${unreachable}`);
       return host.ended(sim.startedBy, 1);

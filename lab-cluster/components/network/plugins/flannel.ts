@@ -5,7 +5,8 @@ import { isInRange } from '../../../base/sim/address.ts';
 import type { Sim, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
 import { createClient } from '../../client/rest-client.ts';
-import { apiServiceProblem, type PluginHost, writeToNode } from './plugin-host.ts';
+import { dialApiService } from '../api-service.ts';
+import { type PluginHost, writeToNode } from './plugin-host.ts';
 
 const SETTINGS = '/etc/kube-flannel/net-conf.json';
 const SUBNET_FILE = '/run/flannel/subnet.env';
@@ -22,7 +23,7 @@ export function* runFlannel(sim: Sim, host: PluginHost, hasModule: (name: string
 function* start(sim: Sim, host: PluginHost, hasModule: (name: string) => boolean): Task<string | undefined> {
   const { name } = sim.machine;
   const { pod } = host;
-  const unreachable = yield* apiServiceProblem(sim, host, `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}`);
+  const unreachable = yield* dialApiService(sim, host, `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}`);
   if (unreachable !== undefined)
     return `Failed to create SubnetManager: error retrieving pod spec for '${pod.namespace}/${pod.name}': Get ${unreachable}`;
   const network = /"Network"\s*:\s*"([^"]*)"/.exec(host.readFile(SETTINGS) ?? '')?.[1];

@@ -1,10 +1,9 @@
 // What the pod of a network plugin gets from its container.
 import type { UserInfo } from '../../../api/shared/requests/request.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
-import type { Context, Sim, Task } from '../../../base/sim/sim.ts';
+import type { Context } from '../../../base/sim/sim.ts';
 import type { Files } from '../../../unix/files/files.ts';
 import type { Transport } from '../../client/client.ts';
-import { type ApiServiceCaller, dialApiService } from '../api-service.ts';
+import type { ApiServiceCaller } from '../api-service.ts';
 
 export interface PluginHost extends ApiServiceCaller {
   readonly transport: Transport;
@@ -16,11 +15,6 @@ export interface PluginHost extends ApiServiceCaller {
   readonly mounted: (path: string) => { readonly files: Files; readonly path: string } | undefined;
   readonly print: (line: string) => void;
   readonly ended: (cause: Context, exitCode: number) => void;
-}
-
-/** Returns the error of a request for `path` if the plugin cannot connect to the Service `kubernetes`. */
-export function* apiServiceProblem(sim: Sim, host: PluginHost, path: string): Task<string | undefined> {
-  return isCorrected(sim, 'PluginsNeedApiService') ? yield* dialApiService(sim, host, path) : undefined;
 }
 
 /** Writes a file into a volume of the container. Without such a volume the node never sees it. */

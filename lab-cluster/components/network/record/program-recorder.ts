@@ -51,7 +51,7 @@ export class ProgramRecorder {
   }
 
   /** Only the connections of pods are traffic of an application. Undefined if neither the log nor a record wants the call. */
-  watch(purpose: Purpose, facts: Partial<WatchedCall>, ofClient?: Pick<RecordedClient, 'hasFalseReply'>): RequestWatch | undefined {
+  watch(purpose: Purpose, facts: Partial<WatchedCall>): RequestWatch | undefined {
     const { requests, clock, from, report } = this.#options;
     const { served, isSteady = false, assumedFrom } = purpose;
     const isUnlogged = facts.isUnlogged ?? this.#pod === undefined;
@@ -66,7 +66,6 @@ export class ProgramRecorder {
         command: commandText(this.#argv),
         session: session.span,
         onlyLooksUp: isLookupTool(this.#argv),
-        ...ofClient,
       } as const);
     const isUsers = session !== undefined;
     const usual = isUsers ? 'user' : 'program';
@@ -129,12 +128,12 @@ export class ProgramRecorder {
   }
 
   /** One ping command has one record: that of its newest packet. */
-  notePing(address: string, walk: PacketWalk, hasFalseReply: boolean): void {
+  notePing(address: string, walk: PacketWalk): void {
     const { lookup } = this.#state;
     const name = lookup?.asked ?? address;
     const facts = { host: lookup?.queries.at(-1)?.name ?? '', asked: lookup?.asked, protocol: 'icmp', isUnlogged: true } as const;
     const named = changedWalk(walk, { title: this.#title('Ping to', name), target: { kind: 'host', name }, lookup });
-    this.#replaceProvisional(this.watch({}, facts, { hasFalseReply }))?.sent(named, this.#options.cluster());
+    this.#replaceProvisional(this.watch({}, facts))?.sent(named, this.#options.cluster());
   }
 
   openLocal(local: LocalConnection, purpose: Purpose, open: OpenLocal): Attempt<Connection> {

@@ -26,8 +26,6 @@ export interface RecordedClient {
   readonly session?: SpanId | undefined;
   /** The span of an order for several requests. */
   readonly batch?: SpanId | undefined;
-  /** The simulated ping has printed a reply, although its packet was lost. */
-  readonly hasFalseReply?: boolean;
   /** What an order or steady traffic asks for, even if no connection is made. */
   readonly url?: string | undefined;
   /** The computer has a route into the cluster, as with `minikube tunnel`. */

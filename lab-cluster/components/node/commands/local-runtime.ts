@@ -39,7 +39,7 @@ export function* askRuntime({ sim, client }: CommandHost, request: LocalRequest)
 
 /** Prints the output of a container until it ends. Returns its exit code. */
 export function* followOutput(host: CommandHost, process: Process, id: string): Task<number> {
-  for (let seenUs = 0; ; ) {
+  for (let seenUs = 0; ;) {
     const { clock } = host.sim;
     const container = localContainers(host.sim.machine).containers.get(id);
     if (container === undefined) return 137;

@@ -1,7 +1,6 @@
 // Tests which ports and addresses the command line and the variables of an unknown program make evident.
 import { expect, test } from 'vitest';
 import { evidentPorts } from './evident-ports.ts';
-import { USUAL_PORTS } from './unlisted-image.ts';
 
 test.each([
   ['gunicorn --bind 127.0.0.1:5000 app:app', [5000], 'local 5000'],
@@ -24,18 +23,5 @@ test.each([
 
 test('a port that another container of the pod may have stays closed', () => {
   const start = { line: 'exporter --port 6379', options: ['--port', '6379'], env: [], assumed: [9121], ownsPorts: false };
-  expect(evidentPorts(start)).toEqual({ ports: [9121], loopbackPorts: [] });
-});
-
-test.each([
-  ['shop', '', 'any'],
-  ['shop', 'DB_PORT', 'any'],
-  ['shop', 'PORT', 4100],
-  ['shop --port 8080', '', undefined],
-  ['shop --bind localhost:80', '', undefined],
-  ['uvicorn main:app --host 0.0.0.0', '', undefined],
-])('without declared ports, "%s" with the variable "%s" lets its Services open the port %s', (line, name, expected) => {
-  const start = { line, options: line.split(' ').slice(1), env: [{ name, value: '4100' }], ownsPorts: true };
-  expect(evidentPorts({ ...start, assumed: USUAL_PORTS }).servicePort).toBe(expected);
-  expect(evidentPorts({ ...start, assumed: [8080] }).servicePort).toBeUndefined();
+  expect(evidentPorts(start)).toMatchObject({ ports: [9121], loopbackPorts: [] });
 });

@@ -1,13 +1,12 @@
 // Reads where a program without an image file listens, as far as its command line and its variables make that evident.
 import { scanFlags } from '../../../base/text/flags.ts';
-import { USUAL_PORTS } from './unlisted-image.ts';
 
 export interface EvidentPorts {
   readonly ports: readonly number[];
   /** Those of `ports` that only the pod itself reaches. */
   readonly loopbackPorts: readonly number[];
-  /** Where a Service may reach it beyond `ports`, if the pod declares none: anywhere, or only at the port that a variable names. */
-  readonly servicePort?: 'any' | number;
+  /** The settings name an address, or start a server whose default address is known. */
+  readonly namesAddress: boolean;
 }
 
 export interface Start {
@@ -16,7 +15,7 @@ export interface Start {
   /** The arguments of the program. */
   readonly options: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
-  /** Where it listens if nothing is evident: the ports that the pod declares, or else `USUAL_PORTS` itself. */
+  /** Where it listens if nothing is evident, such as on the ports that the pod declares. */
   readonly assumed: readonly number[];
   /** No other container can have a port that the options name. */
   readonly ownsPorts: boolean;
@@ -32,7 +31,6 @@ const SERVERS =
   /(?:^|[\s/])(?:gunicorn|uvicorn|hypercorn|daphne|waitress-serve|flask run|ng serve|vite|next (?:start|dev)|rails s(?:erver)?|artisan serve|runserver)(?:\s|$)/;
 const BIND_OPTION = /^(?:[\w.-]*[.-])?(?:bind|listen)(?:[._-]?(?:addr|address))?$|^urls$/;
 const BIND_VARIABLE = /^(?:(?:HTTP_|SERVER_|APP_)?(?:BIND|LISTEN)(?:_ADDR|_ADDRESS)?|ASPNETCORE_URLS|FLASK_RUN_HOST|UVICORN_HOST)$/;
-const PORT_VARIABLE = /^(?:(?:SERVER|HTTP|APP|LISTEN)_)?PORT$/;
 const LOOPBACK = /^(?:127\.[\d.]+|localhost|\[::1\])$/;
 
 export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start): EvidentPorts {
@@ -69,10 +67,7 @@ export function evidentPorts({ line, options, env, assumed, ownsPorts }: Start):
     return applying.length > 0 && applying.every(({ host = '' }) => LOOPBACK.test(host));
   };
   const loopbackPorts = ports.filter(isLocal);
-  const hasEvidence = assumed !== USUAL_PORTS || isServer || named.length > 0 || loopbackPorts.length > 0;
-  if (hasEvidence) return { ports, loopbackPorts };
-  const [told] = env.flatMap(({ name, value }) => (PORT_VARIABLE.test(name) && /^\d+$/.test(value) ? [Number(value)] : []));
-  return { ports, loopbackPorts, servicePort: told ?? 'any' };
+  return { ports, loopbackPorts, namesAddress: isServer || named.length > 0 || loopbackPorts.length > 0 };
 }
 
 /** `127.0.0.1:5000`, `http://localhost:80`, `:80`, `80` or `localhost`. */

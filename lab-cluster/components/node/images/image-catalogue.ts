@@ -184,8 +184,9 @@ function builtInImage(repository: string): ImageDefinition | undefined {
   if (known !== undefined) return known;
   const read = readImage(JSON.parse((imageFiles[file] as ImageFile).json));
   if (!read.ok) throw new Error(`images/${file}: ${read.problems.join('; ')}`);
-  builtIn.set(file, read.image);
-  return read.image;
+  const image: ImageDefinition = { ...read.image, isBuiltIn: true };
+  builtIn.set(file, image);
+  return image;
 }
 
 function namesOfFiles(): ReadonlyMap<string, string> {

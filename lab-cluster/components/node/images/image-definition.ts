@@ -35,6 +35,10 @@ export interface ImageDefinition {
   readonly aliases: readonly string[];
   /** The image has no image file, or only a placeholder's, so all of this is assumed. */
   readonly isUnlisted?: true;
+  /** Its image file comes with kubelab. */
+  readonly isBuiltIn?: true;
+  /** The file describes only these tags, because the others hold other programs. Absent: all of them. */
+  readonly describedTags?: readonly string[];
   /** A user has built the image from a Dockerfile. The other fields then begin as those of `baseImage`. */
   readonly built?: ImageRecipe & { readonly baseImage: ImageDefinition };
   /** A Dockerfile of the user's project builds the image. Every node has it, and can also pull it. */
@@ -51,7 +55,7 @@ export interface ImageDefinition {
   readonly sizeBytes?: number;
   /** Time that the pull takes besides the download. */
   readonly extraPullMs: number;
-  /** Absent: the program listens on the ports that the pod declares or its probes ask for. */
+  /** Absent: the program listens on the ports that the pod declares. */
   readonly ports?: readonly number[];
   /** The `ports` that expect TLS. */
   readonly tlsPorts: readonly number[];
@@ -74,6 +78,8 @@ export interface ImageDefinition {
   readonly routes: readonly ImageRoute[];
   /** Mount paths and variables that configure the program. If a pod uses one, the program also opens the ports that the pod declares. */
   readonly configuredBy: readonly string[];
+  /** Patterns of the files whose lines count as options in its conditions. */
+  readonly optionFiles?: readonly string[];
   /** Time from the start until the ports are open. */
   readonly startMs: number;
   /** The times of the image's unknown programs, if the cluster sets them. */
@@ -139,8 +145,12 @@ export interface ProjectImage {
   readonly runs: 'server' | 'command' | 'placeholder' | 'unbuilt';
   /** The Dockerfile and the copied Python files, if they are in UTF-16. From the top of the project. */
   readonly utf16Files?: readonly string[];
+  readonly composed?: ComposedService;
+  readonly gaps?: SourceGaps;
   /** ENTRYPOINT and CMD. */
   readonly command: readonly string[];
+  /** Neither the Dockerfile nor its base has an ENTRYPOINT, so a pod's `args` replace the whole command. */
+  readonly lacksEntrypoint?: true;
   /** The script of package.json that `command` runs. Only warnings use it. */
   readonly script?: string;
   /** Those of EXPOSE, or else those that the command or a variable names. */
@@ -151,6 +161,22 @@ export interface ProjectImage {
   readonly hasFixedPorts: boolean;
   /** The port that the source code uses without the variable PORT. */
   readonly defaultPort?: number;
+}
+
+/** What the project's compose file gives an image, as far as the source code confirms it. */
+export interface ComposedService {
+  /** From the top of the project. */
+  readonly file: string;
+  /** Those that the code reads without a default. */
+  readonly variables: readonly { readonly name: string; readonly line: number }[];
+}
+
+/** What the manifests expect of an image, but its source code doesn't have. */
+export interface SourceGaps {
+  /** The code has `route`, but none of the probed `unknownPaths`. */
+  readonly health?: { readonly route: string; readonly unknownPaths: readonly string[] };
+  /** As the containers' commands name them. */
+  readonly scripts: readonly string[];
 }
 
 export interface VersionChange extends VersionRange {

@@ -60,11 +60,9 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   const webhookRules = webhookRulesOf(file);
   const command = file.has('command') ? file.requiredTexts('command') : undefined;
   const exit = file.group('exit', exitOf);
-  const requiredEnv = file.group('requiredEnv', (group) => ({
-    anyOf: group.requiredTexts('anyOf'),
-    exit: { afterMs: group.duration('after') ?? DEFAULT_START_MS, code: group.number('code', 0, 255) ?? 1, ...messageOf(group) },
-  }));
+  const requiredEnv = file.group('requiredEnv', requiredEnvOf);
   const data = file.group('data', dataOf);
+  const optionFiles = file.texts('optionFiles');
   const definition = {
     ...programTraitsOf(file),
     aliases,
@@ -73,6 +71,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     protocol: file.choice('protocol', ['http', 'tcp']) ?? 'http',
     routes: file.items('routes', routeOf),
     configuredBy: file.texts('configuredBy'),
+    ...(optionFiles.length > 0 && { optionFiles }),
     startMs: file.duration('startTime') ?? DEFAULT_START_MS,
     memoryBytes: file.quantity('memory') ?? 0,
     requestMs: file.duration('requestTime') ?? 0,
@@ -95,6 +94,7 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
     versions: file.items('versions', versionChange),
     ...(data === undefined ? {} : { data }),
     ...(tags === undefined ? {} : { tags }),
+    ...(file.has('describedTags') && { describedTags: file.requiredTexts('describedTags') }),
     ...(sizeMB === undefined ? {} : { sizeBytes: sizeMB * MB }),
     ...(ports === undefined ? {} : { ports }),
     ...(page === undefined ? {} : { page }),
@@ -111,6 +111,13 @@ function definitionOf(file: FieldReader): ImageDefinition | undefined {
   } as const;
   file.rejectUnknownFields();
   return repository === undefined ? undefined : { repository, ...definition };
+}
+
+function requiredEnvOf(group: FieldReader): NonNullable<ImageDefinition['requiredEnv']> {
+  return {
+    anyOf: group.requiredTexts('anyOf'),
+    exit: { afterMs: group.duration('after') ?? DEFAULT_START_MS, code: group.number('code', 0, 255) ?? 1, ...messageOf(group) },
+  };
 }
 
 function repositoryOf(file: FieldReader, field: string, name: string | undefined): string | undefined {

@@ -2,6 +2,7 @@
 import type { ImageReference } from './image-reference.ts';
 
 const BITNAMI = /^(?:registry-1\.)?docker\.io\/bitnami\/(?!sealed-secrets|minideb$|charts-syncer$)/;
+const BITNAMI_WITHOUT_TAGS = /\/(?:kafka|zookeeper)$/;
 const WITHOUT_LATEST = /^(?:docker\.elastic\.co\/|docker\.io\/library\/(?:elasticsearch|kibana|logstash|consul|vault|jenkins|java)$)/;
 const INVENTED_TAG =
   /(?:no[nt]?|doesnt)[-_]?exist|no[-_]?such|not[-_]?found|not[-_](?:an?[-_])?(?:real|valid|version|tag)|(?:^|[-_.])(?:invalid|wrong|missing|bogus)(?:[-_]?(?:tag|version))?\d*$/i;
@@ -10,9 +11,10 @@ const INVENTED_NAME =
 const PRIVATE_HOST =
   /^(?:\d+\.dkr\.ecr\.[\w-]+\.amazonaws\.com|[\w-]+\.azurecr\.io|[\w.-]+\.ocir\.io|registry\.digitalocean\.com|registry\.redhat\.io)\//;
 
-/** In 2025 Bitnami moved all tags but `latest` from docker.io/bitnami to docker.io/bitnamilegacy. */
+/** In 2025 Bitnami moved all tags but `latest` from docker.io/bitnami to docker.io/bitnamilegacy. Some images lost that too. */
 export function hasMovedToLegacy({ repository, tag, digest }: ImageReference): boolean {
-  return digest === '' && /^\d/.test(tag) && BITNAMI.test(repository);
+  const isMovedTag = /^\d/.test(tag) || BITNAMI_WITHOUT_TAGS.test(repository);
+  return digest === '' && isMovedTag && BITNAMI.test(repository);
 }
 
 /** Elastic publishes only version tags, and some retired official images have lost `latest`. */

@@ -205,6 +205,21 @@ test("Bitnami's databases need a password and use it", () => {
   expect(output(script)).toBe('NOAUTH Authentication required.\n\nPONG\n2\n1\n');
 });
 
+test.each([
+  ['redis', 'REDIS_PORT_NUMBER'],
+  ['postgresql', 'POSTGRESQL_PORT_NUMBER'],
+  ['mysql', 'MYSQL_PORT_NUMBER'],
+  ['mariadb', 'MARIADB_PORT_NUMBER'],
+  ['mongodb', 'MONGODB_PORT_NUMBER'],
+])("Bitnami's %s listens on the port in %s", (image, variable) => {
+  const env = [
+    { name: variable, value: '7000' },
+    { name: 'ALLOW_EMPTY_PASSWORD', value: 'yes' },
+  ];
+  run(`moved-${image}`, { image: `bitnami/${image}`, env }, { port: 7000, seconds: 30 });
+  expect(output(`nc -z moved-${image} 7000 && echo open`)).toBe('open\n');
+});
+
 test('the pod of the liveness tutorial becomes unhealthy after ten seconds', () => {
   const livenessProbe = { httpGet: { path: '/healthz', port: 8080 }, initialDelaySeconds: 3, periodSeconds: 3 };
   run('liveness', { image: 'registry.k8s.io/e2e-test-images/agnhost:2.40', args: ['liveness'], livenessProbe }, { seconds: 30 });

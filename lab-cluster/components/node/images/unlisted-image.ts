@@ -1,4 +1,4 @@
-// Describes an image that has no image file: a server on the ports that the pod declares or its probes use.
+// Describes an image that has no image file: a server on the ports that the pod declares.
 import type { Timing } from '../../../base/sim/timing.ts';
 import type { ImageDefinition } from './image-definition.ts';
 

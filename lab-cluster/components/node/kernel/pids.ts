@@ -1,5 +1,4 @@
 // The numbers of the processes that start on a machine after its boot.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { type Machine, slot } from '../../../base/sim/machine.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 
@@ -11,7 +10,6 @@ const FIRST_CONTAINER_PID = 2200;
 interface Pids {
   low: number;
   high: number;
-  reserves: boolean;
   readonly byId: Map<string, number>;
 }
 
@@ -20,16 +18,10 @@ export function nextPid({ machine }: Pick<Sim, 'machine'>): number {
   return pids.low < FIRST_CONTAINER_PID ? ++pids.low : ++pids.high;
 }
 
-/** The number of a process of a pod. Unless it is reserved, the first look chooses it, so observers must not call this. */
+/** The number of a process of a pod. The first call chooses it, so observers must call `reservedPid` instead. */
 export function pidOf(machine: Machine, id: string): number {
   const pids = pidsOf(machine);
-  return slot(pids.byId, id, () => (pids.reserves ? ++pids.high : nextPid({ machine })));
-}
-
-export function reservePid(sim: Sim, id: string): void {
-  if (!isCorrected(sim, 'ContainerProcesses')) return;
-  pidsOf(sim.machine).reserves = true;
-  pidOf(sim.machine, id);
+  return slot(pids.byId, id, () => ++pids.high);
 }
 
 export function reservedPid(machine: Machine, id: string): number | undefined {
@@ -37,10 +29,9 @@ export function reservedPid(machine: Machine, id: string): number | undefined {
 }
 
 export function releasePid(machine: Machine, id: string): void {
-  const { reserves, byId } = pidsOf(machine);
-  if (reserves) byId.delete(id);
+  pidsOf(machine).byId.delete(id);
 }
 
 function pidsOf({ kernel }: Machine): Pids {
-  return slot<Pids>(kernel, 'pids', () => ({ low: FIRST_PID, high: FIRST_CONTAINER_PID, reserves: false, byId: new Map() }));
+  return slot<Pids>(kernel, 'pids', () => ({ low: FIRST_PID, high: FIRST_CONTAINER_PID, byId: new Map() }));
 }

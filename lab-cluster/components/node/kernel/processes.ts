@@ -15,7 +15,6 @@ import { serverMemoryBytes } from '../runtime/server-memory.ts';
 import { type Systemd, systemdOf } from '../systemd/manager.ts';
 import { SYSTEM_SERVICES } from '../systemd/system-services.ts';
 import { pidOf } from './pids.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { PAUSE_BYTES, PAUSE_SETTINGS, seenFromOutside } from '../runtime/isolation/outside-view.ts';
 import { memoryRoom } from '../runtime/program-faults.ts';
 
@@ -59,8 +58,9 @@ function podProcesses(systemd: Systemd, ctx: Context): readonly Described[] {
   const { machine } = systemd.sim;
   const table = containerTable(machine);
   const { name, socket } = runtimeOf(machine);
-  const inside = (...facts: Parameters<typeof seenFromOutside>): Pick<Described, 'container'> =>
-    isCorrected(systemd.sim, 'ContainerProcesses') ? { container: () => seenFromOutside(...facts) } : {};
+  const inside = (...facts: Parameters<typeof seenFromOutside>): Pick<Described, 'container'> => ({
+    container: () => seenFromOutside(...facts),
+  });
   return [...table.sandboxes.values()].flatMap((sandbox) => {
     const { id, state, createdAtUs: startedAtUs } = sandbox;
     if (state !== 'ready') return [];

@@ -1,5 +1,5 @@
 // Tests that a Service gets the rules that a real kube-proxy writes, and that they spread the traffic evenly.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { EndpointSlice } from '../../../api/discovery/endpoint-slice/types.ts';
 import type { Service, ServiceSpec } from '../../../api/core/service/types.ts';
@@ -69,8 +69,8 @@ test('gives chains the same names as upstream', () => {
   expect(endpointChain(name, '10.180.0.1:80')).toBe('KUBE-SEP-SXIVWICOYRO3J4NJ');
 });
 
-test('gives each endpoint the same share of the traffic', () => {
-  fc.assert(
+test('gives each endpoint the same share of the traffic', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.ipV4(), { minLength: 1, maxLength: 60 }), (addresses) => {
       const chain = rules(
         {},

@@ -6,7 +6,6 @@ import { mayRunOn, toleratesAny } from '../../../api/core/pod/placement.ts';
 import { podRequests } from '../../../api/core/pod/pod-resources.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { milliValue } from '../../../api/shared/quantities/quantity.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import { declaredFeaturesOf } from './kubelet-features.ts';
@@ -30,9 +29,9 @@ export function checkAdmission(kubelet: Kubelet, worker: PodWorker): Refusal | u
  * For a pod that the kubelet finds at its start: it must still match the node's labels, whatever IgnoredDuringExecution says.
  * Returns whether the pod must now stop. Simplified: upstream repeats the other checks too.
  */
-export function rejectIfRelabelled({ sim, node, recorder }: Kubelet, worker: PodWorker, ctx: Context): boolean {
+export function rejectIfRelabelled({ node, recorder }: Kubelet, worker: PodWorker, ctx: Context): boolean {
   if (node === undefined || !worker.admitted || worker.isStatic || mustStop(worker)) return false;
-  if (mayRunOn(worker.pod.spec, node.metadata) || !isCorrected(sim, 'AffinityAtKubeletStart')) return false;
+  if (mayRunOn(worker.pod.spec, node.metadata)) return false;
   worker.rejected = OTHER_LABELS;
   recorder.event(ctx, worker.pod, 'Warning', OTHER_LABELS.reason, OTHER_LABELS.message);
   return true;

@@ -16,14 +16,14 @@ const NONE: readonly never[] = [];
 
 export function containerConfig(
   pod: Pod,
-  { container, init }: StartAction,
+  { container, init }: Pick<StartAction, 'container' | 'init'>,
   env: ReadonlyMap<string, string>,
   attempt: number,
   volumeGroups: readonly number[] = [],
 ): ContainerConfig {
   const declared = (container.ports ?? []).filter((port) => port.protocol !== 'UDP').map((port) => port.containerPort);
-  const ports = [...new Set(declared.concat(probedPorts(container)))];
-  const isJob = restartPolicyOf(pod.spec, container) !== 'Always' && ports.length === 0;
+  const probed = probedPorts(container);
+  const isJob = restartPolicyOf(pod.spec, container) !== 'Always' && declared.length + probed.length === 0;
   const expand = referenceExpander(env);
   const user = userOf(pod, container, volumeGroups);
   const security = containerSecurity(pod, container);
@@ -40,7 +40,7 @@ export function containerConfig(
     command: container.command?.map(expand) ?? NONE,
     args: container.args?.map(expand) ?? NONE,
     env: variablesOf(env),
-    ports,
+    ports: [...new Set(declared)],
     runsToEnd: init ? container.restartPolicy !== 'Always' : isJob,
     mounts: container.volumeMounts?.map((mount) => mountOf(pod, mount, expand)) ?? NONE,
     tty: container.tty === true,
@@ -48,6 +48,7 @@ export function containerConfig(
     stdinOnce: container.stdinOnce === true,
     ...containerResources(container),
   };
+  if (probed.length > 0) config.probedPorts = probed;
   if (init) config.isInit = true;
   if (hasOwnNetwork(pod)) config.hasOwnNetwork = true;
   if (user !== undefined) config.user = user;

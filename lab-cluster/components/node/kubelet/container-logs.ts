@@ -7,6 +7,7 @@ import type { Context, Exchange, Micros, Timer } from '../../../base/sim/sim.ts'
 import type { LogLine } from '../runtime/container-log.ts';
 import { loggedBetween } from '../runtime/container-output.ts';
 import { type ContainerRecord, containerTable } from '../runtime/container-table.ts';
+import { bareId, restoredLog } from '../runtime/restored-logs.ts';
 import type { Kubelet, PodWorker } from './kubelet-state.ts';
 
 /** How often the kubelet looks for new lines of a log that a client follows. */
@@ -19,18 +20,19 @@ export function answerLogs(kubelet: Kubelet, request: KubeletLogRequest, exchang
   const { ctx } = exchange;
   const found = locate(kubelet, request);
   const record = typeof found === 'string' ? undefined : recordOf(kubelet, found.id);
-  if (typeof found === 'string' || record === undefined) {
+  const restored = typeof found === 'string' ? undefined : restoredLog(kubelet.sim.machine, found.id);
+  if (typeof found === 'string' || (record === undefined && restored === undefined)) {
     exchange.reply({ code: 400, text: typeof found === 'string' ? found : `unable to retrieve container logs for ${found.id}` }, ctx);
     return exchange.end(ctx);
   }
-  const follows = query.follow && record.state === 'running';
+  const follows = query.follow && record?.state === 'running';
   const untilUs = lastReadableUs(kubelet, follows);
-  const text = logText(kubelet, record, request, untilUs);
+  const text = logText(kubelet, { record, restored }, request, untilUs);
   exchange.reply({ code: 200, text }, ctx);
   const full = query.limitBytes !== undefined && text.length >= query.limitBytes;
   if (!follows || full) return exchange.end(ctx);
   follow(kubelet, exchange, request, {
-    id: record.id,
+    id: found.id,
     seenUs: untilUs,
     left: (query.limitBytes ?? Number.POSITIVE_INFINITY) - text.length,
   });
@@ -70,7 +72,7 @@ function statusOf({ wanted, reported }: PodWorker, name: string): ContainerStatu
 }
 
 function idOf(containerId: string | undefined): { readonly id: string } | undefined {
-  return containerId === undefined || containerId === '' ? undefined : { id: containerId.replace(/^[\w-]+:\/\//, '') };
+  return containerId === undefined || containerId === '' ? undefined : { id: bareId(containerId) };
 }
 
 function recordOf(kubelet: Kubelet, id: string): ContainerRecord | undefined {
@@ -82,10 +84,18 @@ function lastReadableUs({ sim }: Kubelet, follows: boolean): Micros {
   return follows ? sim.clock.nowUs - 1 : sim.clock.nowUs;
 }
 
-function logText({ sim }: Kubelet, record: ContainerRecord, { pod, query }: KubeletLogRequest, untilUs: Micros): string {
+/** A container from before a reload has only restored lines, and one that continues its run has both. */
+interface Log {
+  readonly record: ContainerRecord | undefined;
+  readonly restored: readonly LogLine[] | undefined;
+}
+
+function logText({ sim }: Kubelet, { record, restored = [] }: Log, { pod, query }: KubeletLogRequest, untilUs: Micros): string {
   const { nowUs, calendar } = sim.clock;
   const since = query.sinceUs ?? (query.sinceSeconds === undefined ? 0 : nowUs - query.sinceSeconds * 1_000_000);
-  const lines = loggedBetween(containerTable(sim.machine), record, { name: pod, calendar }, Math.max(0, since) - 1, untilUs);
+  const fromUs = Math.max(0, since) - 1;
+  const logged = record === undefined ? [] : loggedBetween(containerTable(sim.machine), record, { name: pod, calendar }, fromUs, untilUs);
+  const lines = [...restored.filter(({ atUs }) => atUs > fromUs), ...logged];
   const kept = query.tailLines === undefined ? lines : lines.slice(Math.max(0, lines.length - query.tailLines));
   return textOf(kept, calendar, query).slice(0, query.limitBytes);
 }

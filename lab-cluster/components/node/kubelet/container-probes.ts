@@ -12,11 +12,12 @@ import type { ProbeVerdict } from './pass-facts.ts';
 import type { RuntimeClient } from './runtime-client.ts';
 import { addSample } from '../samples.ts';
 import { expandProbeCommand } from '../../../api/core/pod/variables/variables.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 
 export interface ProbeHooks {
   /** Probes run at whole periods after this time. Without it, a period begins with each result. */
   readonly firstTickUs: number | undefined;
+  /** For a container that was ready before a reload: until then, it gets a probe each second, and only a success counts. */
+  readonly settlesAtUs?: number | undefined;
   /** Whether the probe begins with a success, from before a restart of the kubelet. */
   hasPassed(kind: ProbeKind): boolean;
   /** A probe failed once. Upstream records an event for each failure. */
@@ -143,7 +144,9 @@ export class ContainerProbes {
   }
 
   /** Until the next run. `lastUs`: when the one began that has just ended. A tick that it has outlasted is due at once. */
-  #delayUs({ probe, tickUs, triggerUs, verdict }: ProbeState, lastUs?: number): number {
+  #delayUs(state: ProbeState, lastUs?: number): number {
+    if (this.#isSettling(state)) return lastUs === undefined ? 0 : SECOND_US;
+    const { probe, tickUs, triggerUs, verdict } = state;
     const { nowUs } = this.#sim.clock;
     const periodUs = (probe.periodSeconds ?? 10) * SECOND_US;
     const allowedUs = this.#container.startedAtUs + (probe.initialDelaySeconds ?? 0) * SECOND_US;
@@ -153,6 +156,11 @@ export class ContainerProbes {
     const next = (sinceUs: number): number => sinceUs + Math.max(0, Math.ceil((fromUs - sinceUs) / periodUs)) * periodUs;
     const isTriggered = triggerUs !== undefined && verdict !== true && triggerUs <= next(tickUs);
     return Math.max(0, next(isTriggered ? triggerUs : tickUs) - nowUs);
+  }
+
+  /** Simplified: a real kubelet waits for the initial delay after a reboot. After a reload, the user expects the application back. */
+  #isSettling({ kind, verdict }: ProbeState): boolean {
+    return kind !== 'liveness' && verdict === undefined && this.#sim.clock.nowUs < (this.#hooks.settlesAtUs ?? 0);
   }
 
   #arm(state: ProbeState, delayUs: number): void {
@@ -176,6 +184,7 @@ export class ContainerProbes {
     }
     state.isRunning = true;
     // Readiness and liveness probes wait for the startup probe, which ends with its first success.
+    const isSettling = this.#isSettling(state);
     const waits = kind !== 'startup' && !this.isStarted;
     if (!waits) {
       const answer = yield* this.#ask(probe, ctx);
@@ -183,7 +192,7 @@ export class ContainerProbes {
       if ('error' in answer) {
         this.#record(state, 'errored', 0, answer.error);
         this.#hooks.errored(kind, answer.error, ctx);
-      } else this.#take(state, answer, ctx);
+      } else if (answer.success || !isSettling) this.#take(state, answer, ctx);
       if (kind === 'startup' && state.verdict === true) return this.#probeReadinessNow();
       // The container will be stopped. A new container gets new probes.
       if (kind !== 'readiness' && state.verdict === false) return;
@@ -202,16 +211,13 @@ export class ContainerProbes {
 
   *#ask(probe: Probe, ctx: Context): Task<ProbeResult | { readonly error: string }> {
     const containerId = this.#container.id;
-    if (probe.exec !== undefined) return yield* this.#run(this.#expanded(probe.exec.command ?? []), probe.timeoutSeconds ?? 1, ctx);
+    if (probe.exec !== undefined)
+      return yield* this.#run(expandProbeCommand(probe.exec.command ?? [], this.#spec), probe.timeoutSeconds ?? 1, ctx);
     const problem = portProblem(probe, this.#spec);
     if (problem !== undefined) return { error: problem };
     const action = actionOf(probe, this.#spec, `kube-probe/${releaseOf(this.#sim).minor}`);
     const answered = yield* this.#runtime.call(ctx, 'Probe', { containerId, action });
     return answered.ok ? answered.value : { error: answered.message };
-  }
-
-  #expanded(command: readonly string[]): readonly string[] {
-    return isCorrected(this.#sim, 'VariablesInExecProbes') ? expandProbeCommand(command, this.#spec) : command;
   }
 
   /** Models pkg/probe/exec/exec.go. */

@@ -195,6 +195,20 @@ describe('a container', () => {
     run(cluster, 10);
     expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated).toMatchObject({ reason: 'OOMKilled', exitCode: 137 });
   });
+
+  test('is killed if its server would fill the whole limit', () => {
+    const cluster = bootedCluster();
+    createPod(cluster, 'c', { image: 'nginx', resources: { limits: { memory: '4Mi' } } }, never);
+    run(cluster, 10);
+    expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.state?.terminated).toMatchObject({ reason: 'OOMKilled' });
+  });
+
+  test('stays within a tight limit while a command runs beside its server', async () => {
+    const lab = await TypedLab.start({ workers: 1 });
+    createPod(lab.cluster, 'c', { image: 'nginx', resources: { limits: { memory: '5Mi' } } });
+    run(lab.cluster, 10);
+    expect(lab.type('kubectl exec c -- cat /sys/fs/cgroup/memory.current')).toBe(String(5 * 2 ** 20));
+  });
 });
 
 describe('an image without an image file', () => {
@@ -206,7 +220,7 @@ describe('an image without an image file', () => {
     ['exec', { exec: { command: ['/bin/health', '-addr=:5000'] } }],
   ])('passes the readiness probe of the pod: %s', (_, probe) => {
     const cluster = bootedCluster();
-    const ports = [{ name: 'web', containerPort: 8080 }];
+    const ports = [{ name: 'web', containerPort: 8080 }, ...[6443, 9000, 9090].map((containerPort) => ({ containerPort }))];
     createPod(cluster, 'c', { image: 'example/shop:v3', ports, readinessProbe: { ...probe, periodSeconds: 1 } });
     run(cluster, 25);
     expect(statusOf(cluster, 'c')?.containerStatuses?.[0]?.ready).toBe(true);

@@ -8,7 +8,7 @@ import { filesOf } from '../../../unix/files/volume-files.ts';
 import { isAsInstalled } from '../host-reader.ts';
 import { makeFolders } from '../make-folders.ts';
 import { hostFiles } from '../pod-volumes.ts';
-import { hostsOfMachine, SYSTEM_FOLDERS } from '../system-files.ts';
+import { hostsOfMachine } from '../system-files.ts';
 import { installNodeSystem } from '../runtime/node-system.ts';
 import { runtimeOf } from '../runtime/products/registry.ts';
 import { MACHINE_DNS } from './pod-dns.ts';
@@ -45,10 +45,9 @@ export function preparePath(
   if (OF_NODE_SYSTEM.test(path)) installNodeSystem(volume);
   const special = specialTypeOf(machine, path);
   const content = special === undefined ? contentOf(machine, path) : '';
-  // The machines of a cluster that an earlier release saved lack the system's folders, too.
-  if (!files.facts(path).ok && (content !== undefined || SYSTEM_FOLDERS.includes(path))) {
-    makeFolders(files, content === undefined ? path : path.slice(0, path.lastIndexOf('/')));
-    if (content !== undefined) files.writeFile(path, content);
+  if (!files.facts(path).ok && content !== undefined) {
+    makeFolders(files, path.slice(0, path.lastIndexOf('/')));
+    files.writeFile(path, content);
   }
   const facts = files.facts(path);
   const found = facts.ok ? (special ?? (facts.value.type === 'folder' ? 'Directory' : 'File')) : undefined;

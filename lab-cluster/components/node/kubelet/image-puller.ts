@@ -21,8 +21,7 @@ const MAX_BACK_OFF_MS = 300_000;
 const ANONYMOUS = '';
 
 export type ImageResult =
-  | { readonly ok: true; readonly image: CriImage; readonly pulled: boolean }
-  | ({ readonly ok: false } & WaitingReason);
+  { readonly ok: true; readonly image: CriImage; readonly pulled: boolean } | ({ readonly ok: false } & WaitingReason);
 
 export interface ImageRequest {
   readonly pod: Pod;

@@ -1,7 +1,6 @@
 // The kubelet: the agent that runs the pods of one node and reports their status. It keeps no lasting state:
 // the API server and the container runtime have it, so the kubelet can be killed at any moment.
 // Models pkg/kubelet/kubelet.go.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { releaseOf } from '../../../api/shared/releases/process-release.ts';
 import { withResult } from '../../../base/sim/task.ts';
 import { nodes } from '../../../api/core/node/kind.ts';
@@ -117,7 +116,7 @@ export function startKubelet(sim: Sim, given: KubeletOptions): void {
   sim.spawn(agent.run(start));
   watchNode(kubelet, agent);
   kubelet.serviceVariables.start();
-  if (isCorrected(sim, 'PlaceholdersFollowServices')) setServiceTargets(sim.machine, (uid) => serviceTargetsOf(kubelet, uid));
+  setServiceTargets(sim.machine, (uid) => serviceTargetsOf(kubelet, uid));
   const watchPods = onceOnly(() => startPodSources(kubelet, agent, start));
   connectRuntime(kubelet, agent, link, start, watchPods);
 }

@@ -15,8 +15,7 @@ export type ReadKind = 'configmap' | 'secret';
 
 /** The object, or why it could not be read. */
 export type ReadResult =
-  | { readonly ok: true; readonly object: ConfigMap | Secret }
-  | { readonly ok: false; readonly message: string; readonly lack?: Lack };
+  { readonly ok: true; readonly object: ConfigMap | Secret } | { readonly ok: false; readonly message: string; readonly lack?: Lack };
 
 const CACHE_US = 1_000_000;
 /** Every pod has this ConfigMap, which does not change. */

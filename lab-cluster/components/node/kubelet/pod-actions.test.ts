@@ -11,7 +11,6 @@ function startedWhen(state: CriContainer['state']): readonly string[] {
   const container = { id: 'c-0', sandboxId: 's', name: 'c', attempt: 0, state, userSpecifiedImage: 'nginx' } as CriContainer;
   const runtime = { sandboxes: [sandbox], containers: [container] };
   const { start, ended } = computePodActions({
-    sim: { surroundings: new Map() },
     pod,
     runtime,
     unhealthy: new Map(),

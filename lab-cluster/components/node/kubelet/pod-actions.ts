@@ -4,8 +4,6 @@ import { lastingContainers } from '../../../api/core/pod/lasting-containers.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { Pod } from '../../../api/core/pod/types.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
-import type { Sim } from '../../../base/sim/sim.ts';
 import type { CriContainer, CriSandbox } from '../runtime/cri.ts';
 import { newEphemeralContainers } from './ephemeral-containers.ts';
 import type { KillCause } from './pass-facts.ts';
@@ -40,12 +38,13 @@ export interface KillAction {
 }
 
 export interface ActionInputs {
-  readonly sim: Pick<Sim, 'surroundings'>;
   readonly pod: Pod;
   readonly runtime: RuntimePod;
   /** Containers that failed a probe, by id. */
   readonly unhealthy: ReadonlyMap<string, string>;
   isStarted(container: CriContainer): boolean;
+  /** Whether an init container that the runtime does not have did its work before a reload. */
+  hasCompletedBefore?(container: Container): boolean;
   /** Whether a running container must start again to get its new resources. */
   restartsToResize(container: Container, running: CriContainer): boolean;
 }
@@ -83,7 +82,7 @@ export function withProbeRestarts(pod: Pod, actions: PodActions): PodActions {
 }
 
 /** Running containers that failed a probe, or whose image differs from the pod's spec. */
-function killsOf({ sim, pod, runtime, unhealthy, restartsToResize, isStarted }: ActionInputs): readonly KillAction[] {
+function killsOf({ pod, runtime, unhealthy, restartsToResize, isStarted }: ActionInputs): readonly KillAction[] {
   const kills: KillAction[] = [];
   for (const container of runtime.containers) {
     if (container.state !== 'running') continue;
@@ -96,7 +95,7 @@ function killsOf({ sim, pod, runtime, unhealthy, restartsToResize, isStarted }: 
       kills.push({
         container,
         cause: 'image',
-        message: killMessage(sim, pod, { name: container.name, why: 'definition changed', willRestart: true }),
+        message: killMessage(pod, { name: container.name, why: 'definition changed', willRestart: true }),
         replacement: wanted,
       });
     } else if (wanted !== undefined && restartsToResize(wanted, container)) {
@@ -113,9 +112,9 @@ interface Kill {
 }
 
 /** The text of the event Killing. */
-export function killMessage(sim: ActionInputs['sim'], pod: Pod, { name, why, willRestart }: Kill): string {
+export function killMessage(pod: Pod, { name, why, willRestart }: Kill): string {
   const isSidecar = !pod.spec.containers.some((main) => main.name === name);
-  if (isSidecar && isCorrected(sim, 'SidecarKillEvents')) return `Init container ${name} ${why}`;
+  if (isSidecar) return `Init container ${name} ${why}`;
   return `Container ${name} ${why}${willRestart ? ', will be restarted' : ''}`;
 }
 
@@ -135,7 +134,7 @@ function nextInit(inputs: ActionInputs): InitPlan {
     if (container.restartPolicy === 'Always') {
       // Only its first start holds up the containers after it.
       const later = [...initContainers.slice(index + 1), ...containers];
-      const isPassed = isCorrected(inputs.sim, 'SidecarHoldsNothingUp') && hasRun(runtime, later);
+      const isPassed = hasRun(runtime, later);
       if (newest?.state === 'running') {
         if (isPassed || inputs.isStarted(newest)) continue;
         return { start: restarts, done: false, failed: false };
@@ -145,6 +144,8 @@ function nextInit(inputs: ActionInputs): InitPlan {
       continue;
     }
     if (newest?.state === 'exited' && newest.exitCode === 0) continue;
+    // In a later sandbox, all init containers run again.
+    if (newest === undefined && !newestSandbox(runtime)?.config.attempt && inputs.hasCompletedBefore?.(container) === true) continue;
     if (newest?.state === 'running' || newest?.state === 'created') return { start: restarts, done: false, failed: false };
     if (newest !== undefined && !restartsAfter(pod.spec, container, newest.exitCode)) return { start: [], done: false, failed: true };
     return { start: [...restarts, container], done: false, failed: false };

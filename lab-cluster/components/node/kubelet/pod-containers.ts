@@ -1,6 +1,5 @@
 // Starts one container of a pod: back-off, image, environment, create, start. Records an event for each step.
 // Models pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { canRestartAll, matchingRule, restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
 import { BackOff } from '../../client/back-off.ts';
 import { type ContainerRole, recordInPod, type Restart, type SourceRead, type StartRecord } from '../pod-records.ts';
@@ -10,7 +9,7 @@ import type { StartFailure } from './pass-facts.ts';
 import { noteSources } from './pass-notes.ts';
 import { pullImage, type UnpulledVolume } from './pod-images.ts';
 import { withPodLimits } from './pod-level-resources.ts';
-import { takeRestartCount } from './restart-counts.ts';
+import { continuesReady, noteCreated, resumedAttempt } from './resumed-containers.ts';
 import { noteDeadline } from '../../../base/sim/deadlines.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { goDuration } from '../../../base/text/duration.ts';
@@ -82,12 +81,14 @@ export function* startContainer(
   const groups = pod.spec.volumes?.flatMap(({ name }) => podVolumes(kubelet.sim.machine).get(`${worker.uid}/${name}`)?.gid ?? []);
   const config = Object.assign(
     containerConfig(pod, { container, init }, withDeviceVariables(environment.env, worker, container), attempt, groups),
-    { ...target, ...(isCorrected(sim, 'AssumedNonRootUser') && assumedUser(pod, container, image.image)) },
+    { ...target, ...assumedUser(pod, container, image.image) },
+    continuesReady(sim.machine, worker.uid, container.name) && { isWarm: true },
     { oomScoreAdjust: oomScoreAdjust(pod, container, capacityOf(kubelet.settings, kubelet.options.capacity).memory) },
   );
   const created = yield* kubelet.runtime.call(ctx, 'CreateContainer', { sandboxId: sandbox.id, config });
   if (!created.ok) return fail('CreateContainerError', created.description);
   kubelet.cache.putContainer(created.value);
+  noteCreated(sim.machine, created.value);
   const omitsName = kubelet.release.has('ContainerEventsOmitName');
   recordEvent('Normal', 'Created', omitsName ? 'Container created' : `Created container: ${container.name}`);
   const started = yield* kubelet.runtime.call(ctx, 'StartContainer', { containerId: created.value.id });
@@ -100,9 +101,7 @@ export function* startContainer(
     recordEvent('Warning', 'FailedPostStartHook', 'PostStartHook failed');
     recordEvent('Normal', 'Killing', 'FailedPostStartHook');
     const graceMs = (pod.spec.terminationGracePeriodSeconds ?? 30) * 1000;
-    const timeoutMs = isCorrected(sim, 'PreStopAfterFailedPostStart')
-      ? yield* runPreStop(kubelet, worker, started.value, graceMs, ctx)
-      : graceMs;
+    const timeoutMs = yield* runPreStop(kubelet, worker, started.value, graceMs, ctx);
     yield* kubelet.runtime.call(ctx, 'StopContainer', { containerId: started.value.id, timeoutMs });
     return failureOf(worker, action, 'PostStartHookError', hookError);
   }
@@ -161,8 +160,7 @@ function crashBackOff(kubelet: Kubelet, worker: PodWorker, action: StartAction, 
   const runtime = kubelet.cache.get(worker.uid);
   const newest = newestContainer(runtime, container.name);
   // The pass that kills a container after a failed probe knows only how the one before it ended.
-  const wasKilled =
-    newest !== undefined && (isCorrected(kubelet.sim, 'RestartInKillingPass') ? action.followsKill : worker.unhealthy.has(newest.id));
+  const wasKilled = newest !== undefined && action.followsKill;
   const last = wasKilled ? previousContainer(runtime, container.name, newest.attempt) : newest;
   if (last?.state !== 'exited') return undefined;
   const nowUs = kubelet.sim.clock.nowUs;
@@ -200,7 +198,7 @@ function attemptAfterReboot(
   const known = canRestartAll(pod.spec) ? wanted : reported;
   const statuses = (init ? known.initContainerStatuses : known.containerStatuses) ?? [];
   const status = statuses.find((each) => each.name === container.name);
-  return takeRestartCount(sim.machine, uid, container.name) ?? (status?.restartCount ?? 0) + (status?.containerID === undefined ? 0 : 1);
+  return resumedAttempt(sim.machine, uid, container.name) ?? (status?.restartCount ?? 0) + (status?.containerID === undefined ? 0 : 1);
 }
 
 function* removeOldInstances(kubelet: Kubelet, worker: PodWorker, name: string, ctx: Context): Task<void> {

@@ -41,14 +41,12 @@ function podOf(restartPolicy: string, init: string, more: object = {}) {
   return plainPod('p', { metadata: { generation: 2 }, spec: { restartPolicy, containers, initContainers, ...more } });
 }
 
-const sim = { surroundings: new Map() };
 const isStarted = ({ name }: CriContainer): boolean => name !== 'side-slow';
 
 function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partial<PodStatusInputs> = {}) {
   const rest = { previous: {}, waiting: new Map(), terminal: false, evicted: undefined, resize: undefined, resizing: false };
   const verdicts = { isStarted, isReady: () => true };
   return generatePodStatus({
-    sim,
     release: BASE_RELEASE,
     pod,
     runtime,
@@ -62,7 +60,7 @@ function statusOf(pod: PodStatusInputs['pod'], runtime: RuntimePod, more: Partia
 }
 
 function actionsOf(pod: PodStatusInputs['pod'], runtime: RuntimePod): string {
-  const { start, ended } = computePodActions({ sim, pod, runtime, unhealthy: new Map(), isStarted, restartsToResize: () => false });
+  const { start, ended } = computePodActions({ pod, runtime, unhealthy: new Map(), isStarted, restartsToResize: () => false });
   return ended ? 'end' : start.map(({ container, init }) => (init ? `(${container.name})` : container.name)).join(' ');
 }
 

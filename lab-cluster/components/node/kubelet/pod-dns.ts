@@ -1,7 +1,6 @@
 // Computes a pod's /etc/resolv.conf from its dnsPolicy, its dnsConfig and the resolv.conf of its node.
 // Models GetPodDNS of pkg/kubelet/network/dns/dns.go, and parseDNSOptions of containerd for the text.
 import type { PodSpec } from '../../../api/core/pod/spec/pod-spec.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Sim } from '../../../base/sim/sim.ts';
 import { toBytes, toText } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
@@ -19,7 +18,6 @@ const USUAL_FILES = ['/etc/resolv.conf', '/run/systemd/resolve/resolv.conf'];
 
 /** The text of the file that the setting resolvConf names. Undefined if that file does not exist. */
 export function nodeResolvConf(sim: Sim, { resolvConf: path }: KubeletConfiguration): string | undefined {
-  if (!isCorrected(sim, 'NodeResolvConf')) return INSTALLED;
   // Simplified: the search list `.` of upstream is left out.
   if (path === '') return 'nameserver 127.0.0.1\n';
   const found = hasHostFiles(sim.machine) ? filesOf(hostFiles(sim.machine), { nowS: 0 }).readFile(toBytes(path)) : undefined;

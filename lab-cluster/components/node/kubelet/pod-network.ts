@@ -1,5 +1,4 @@
 // Follows whether the node can give pods a network: its plugin has a configuration, and addresses.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Context, Sim } from '../../../base/sim/sim.ts';
 import { flannelRange, hasAgent, readCniConfiguration } from '../cni-files.ts';
 import { recordPlugin } from '../plugin-history.ts';
@@ -48,6 +47,6 @@ export class PodNetworkState {
   }
 
   #rangeOfAgent(plugin: string | undefined): string | undefined {
-    return plugin === 'flannel' && isCorrected(this.#sim, 'FlannelRangeFromFile') ? flannelRange(this.#sim.machine) : undefined;
+    return plugin === 'flannel' ? flannelRange(this.#sim.machine) : undefined;
   }
 }

@@ -2,7 +2,6 @@
 import { isPodReady } from '../../../api/core/pod/readiness.ts';
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { restartPolicyOf } from '../../../api/core/pod/spec/restart-rules.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Context } from '../../../base/sim/sim.ts';
 import type { ProbeKind } from '../pod-records.ts';
 import type { CriContainer } from '../runtime/cri.ts';
@@ -14,6 +13,7 @@ import type { PodSummary } from './pass-facts.ts';
 import { note, summaryOfStatus } from './pass-notes.ts';
 import { killMessage } from './pod-actions.ts';
 import { generatePodStatus } from './pod-status.ts';
+import { settlesAtUs, withSavedRun } from './resumed-containers.ts';
 import { setPodStatus } from './status-manager.ts';
 import { statusPatch } from './status-patch.ts';
 import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
@@ -22,7 +22,6 @@ import { emptyMap, withEntry, withoutEntry } from './rare-map.ts';
 export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, terminal = false): PodSummary | undefined {
   const previous = worker.wanted ?? worker.reported;
   const status = generatePodStatus({
-    sim: kubelet.sim,
     pod: worker.pod,
     release: kubelet.release,
     previous,
@@ -37,6 +36,7 @@ export function reportStatus(kubelet: Kubelet, worker: PodWorker, ctx: Context, 
     hostIp: kubelet.hostIp,
     runtimeName: runtimeOf(kubelet.sim.machine).name,
     now: kubelet.sim.clock,
+    withSavedRun: (found, last) => withSavedRun(kubelet.sim.machine, worker.uid, found, last),
   });
   if (worker.gone) return undefined;
   if (isPastDeadline(worker.pod, previous, kubelet.sim.clock)) {
@@ -101,9 +101,10 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
   const complain = (cause: Context, message: string, reason = 'Unhealthy'): void =>
     kubelet.recorder.event(cause, worker.pod, 'Warning', reason, message, { fieldPath });
   // Simplified: the cluster's own pods are probed as early as their delays allow, so that a cluster starts quickly.
-  const hasTicks = isCorrected(kubelet.sim, 'ProbeTicks') && worker.pod.metadata.namespace !== 'kube-system';
+  const hasTicks = worker.pod.metadata.namespace !== 'kube-system';
   return new ContainerProbes(kubelet.sim, kubelet.runtime, container, spec, ctx, {
     firstTickUs: hasTicks ? (worker.probesSinceUs ?? kubelet.sim.clock.nowUs) : undefined,
+    settlesAtUs: settlesAtUs(kubelet.sim.machine, container),
     hasPassed: (kind) => hasPassedBefore(kubelet, worker, container, kind),
     failed: (kind, output, cause) => complain(cause, `${titles[kind]} probe failed: ${output}`),
     warned: (kind, output, cause) => complain(cause, `${titles[kind]} probe warning: ${output}`, 'ProbeWarning'),
@@ -113,7 +114,7 @@ function startProbes(kubelet: Kubelet, worker: PodWorker, container: CriContaine
       note(worker, 'probes', verdict);
       if (!success && kind !== 'readiness') {
         const willRestart = restartPolicyOf(worker.pod.spec, spec) !== 'Never';
-        const message = killMessage(kubelet.sim, worker.pod, { name: spec.name, why: `failed ${kind} probe`, willRestart });
+        const message = killMessage(worker.pod, { name: spec.name, why: `failed ${kind} probe`, willRestart });
         worker.unhealthy = withEntry(worker.unhealthy, container.id, message);
       }
       if (worker.stage === 'stopping') reportStatus(kubelet, worker, cause);

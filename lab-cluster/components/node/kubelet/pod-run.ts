@@ -4,7 +4,6 @@
 // Simplified: a pass runs only after a change or a failure. A real kubelet also runs one each minute.
 import { usesFeature } from '../../../api/core/pod/spec/used-features.ts';
 import { usesDevices } from '../../../api/resource/pod-claims.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { sleep } from '../../../base/sim/task.ts';
@@ -21,8 +20,8 @@ import { networkNotReady } from './node-status.ts';
 import type { Plan, StartFailure } from './pass-facts.ts';
 import { note, noteSources, summaryOfRuntime, takeNotes } from './pass-notes.ts';
 import { nodeResolvConf } from './pod-dns.ts';
-import { computePodActions, type PodActions, type StartAction, withProbeRestarts } from './pod-actions.ts';
-import { newestContainer, newestSandbox } from './pod-cache.ts';
+import { computePodActions, type PodActions, withProbeRestarts } from './pod-actions.ts';
+import { newestSandbox } from './pod-cache.ts';
 import { startContainer } from './pod-containers.ts';
 import { pullVolumeImages } from './pod-images.ts';
 import { withPodLimits } from './pod-level-resources.ts';
@@ -32,6 +31,7 @@ import { rejectedPodStatus } from './pod-status.ts';
 import { withEntry, withoutEntry, emptyMap } from './rare-map.ts';
 import type { Refusal } from './refusals.ts';
 import { containersToRemove } from './restart-all.ts';
+import { forgetStart, hasCompletedBefore, hasStartedTooEarly } from './resumed-containers.ts';
 import { findHandler } from './runtime-handler.ts';
 import { sandboxConfig } from './sandbox-config.ts';
 import { periodMs } from './settings.ts';
@@ -49,6 +49,8 @@ const URGENT_MOUNTS = 3;
 const RETRY_MS = 10_000;
 /** Removed containers have no back-off. Simplified: this pause lets a cluster be idle although a pod restarts all the time. */
 const RESTART_ALL_MS = 1_000;
+/** The pause before another start of a container that has started too early after a reload. */
+const EARLY_RETRY_MS = 1_000;
 
 const STEADY: Plan = { kind: 'steady' };
 const INTERRUPTED: Plan = { kind: 'interrupted' };
@@ -57,6 +59,7 @@ const INTERRUPTED: Plan = { kind: 'interrupted' };
 export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Decision> {
   const refusal = admit(kubelet, worker, ctx);
   if (refusal !== undefined) return podRejected(refusal);
+  yield* removeEarlyFailures(kubelet, worker, ctx);
   updateProbes(kubelet, worker, ctx);
   const seen = summaryOfRuntime(kubelet, worker);
   const reported = reportStatus(kubelet, worker, ctx);
@@ -65,6 +68,20 @@ export function* runPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task
   // If the pod was deleted meanwhile, the notes belong to the pass that stops it.
   const notes = worker.stage === 'active' ? takeNotes(worker, probes) : undefined;
   return podSynced({ key: worker.key, seen, reported, plan, notes });
+}
+
+/**
+ * Simplified: after a reload, all pods start at once, so one may exit because its database is not back yet. That is not the application's
+ * fault. The container is removed, so that its next start has no back-off and is not counted.
+ */
+function* removeEarlyFailures({ cache, runtime, sim }: Kubelet, worker: PodWorker, ctx: Context): Task<void> {
+  const failed = cache.get(worker.uid).containers.filter((container) => hasStartedTooEarly(sim.machine, container));
+  for (const container of failed) {
+    yield* runtime.insist(ctx, 'RemoveContainer', { containerId: container.id });
+    cache.removeContainer(container);
+    forgetStart(sim.machine, container);
+  }
+  if (failed.length > 0) yield* sleep(sim, EARLY_RETRY_MS, ctx.background);
 }
 
 /** Takes the pod as far towards its spec as it can get now, and returns what it did or what it waits for. */
@@ -103,18 +120,17 @@ function* advance(kubelet: Kubelet, worker: PodWorker, ctx: Context): Task<Plan>
 }
 
 /** Decides which containers to kill, and which to start. */
-function actionsFor({ sim, cache }: Kubelet, worker: PodWorker): PodActions {
+function actionsFor({ cache, sim }: Kubelet, worker: PodWorker): PodActions {
   const planned = computePodActions({
-    sim,
     pod: worker.pod,
     runtime: cache.get(worker.uid),
     unhealthy: worker.unhealthy,
     isStarted: (container) => isStarted(worker, container),
+    hasCompletedBefore: ({ name }) => hasCompletedBefore(sim.machine, worker.uid, name),
     restartsToResize: (container, running) =>
       worker.resizing && resizeOf(withPodLimits(container, worker.pod.spec), running)?.restarts === true,
   });
-  // `isCorrected` is false only in a history from an earlier generation of the simulator, which must keep its old behaviour.
-  return isCorrected(sim, 'RestartInKillingPass') ? withProbeRestarts(worker.pod, planned) : planned;
+  return withProbeRestarts(worker.pod, planned);
 }
 
 /** No container of the pod will run again. The next pass stops what is left of it. */
@@ -154,17 +170,12 @@ function* startContainers(
     } else {
       worker.waiting = withEntry(worker.waiting, action.container.name, { reason: result.reason, message: result.message });
       backOffMs = Math.min(backOffMs, result.backOff?.leftMs ?? Infinity);
-      const isSidecar = action.container.restartPolicy === 'Always' && isCorrected(kubelet.sim, 'SidecarHoldsNothingUp');
+      const isSidecar = action.container.restartPolicy === 'Always';
       if (action.init && !isSidecar) break;
     }
   }
   const awaitsBackOff = backOffMs < Infinity && kubelet.release.has('SyncAtBackOffEnd');
   const retryMs = awaitsBackOff ? Math.min(backOffMs, periodMs(kubelet.settings.syncFrequency)) : RETRY_MS;
-  // After a failed probe, upstream meets the back-off one pass earlier, so the status already shows it.
-  const wasKilled = ({ container }: StartAction): boolean =>
-    worker.unhealthy.has(newestContainer(kubelet.cache.get(worker.uid), container.name)?.id ?? '');
-  if (awaitsBackOff && !isCorrected(kubelet.sim, 'RestartInKillingPass') && actions.start.some(wasKilled))
-    reportStatus(kubelet, worker, ctx);
   if (attempts.some(({ kind }) => kind === 'failure')) retry(kubelet, worker, retryMs, ctx);
   return { kind: 'start', hasNewSandbox: actions.sandbox === undefined, attempts, retryMs };
 }

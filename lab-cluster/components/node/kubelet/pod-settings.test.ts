@@ -6,7 +6,6 @@ import { createKernel } from '../../../base/sim/kernel.ts';
 import { nowAt, type Parts, plainNode, plainPod, requesting } from '../../../testing/fixtures/plain-objects.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import { hostFiles } from '../pod-volumes.ts';
-import { loadFiles } from '../saved-files.ts';
 import { installRuntime } from '../runtime/products/registry.ts';
 import { checkAdmission } from './admission.ts';
 import { containerConfig, containerResources } from './container-config.ts';
@@ -184,7 +183,7 @@ test.each<[object, object, object]>([
   [
     { restartPolicy: 'Never' },
     { ports, livenessProbe: { grpc: { port: 9 } }, lifecycle: { preStop: { httpGet: { port: 'web' } } } },
-    { ports: [80, 9] },
+    { ports: [80], probedPorts: [9, 80] },
   ],
   [
     { hostNetwork: true },
@@ -325,10 +324,4 @@ test.each([
   const problem = preparePath(machine, path, type, nowAt(0));
   const facts = filesOf(volume, { nowS: 0 }).facts(path);
   expect(problem?.replace(`hostPath type check failed: ${path} `, '') ?? (facts.ok && facts.value.type)).toBe(expected);
-});
-
-test('a machine that was saved without the folders of the kernel gets them for a hostPath', () => {
-  const machine = newMachine();
-  loadFiles(machine.disk, []);
-  expect(preparePath(machine, '/sys/fs/bpf', 'Directory', nowAt(0))).toBeUndefined();
 });

@@ -4,9 +4,8 @@ import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { canRestartAll, RESTARTING_ALL, restartsAfter } from '../../../api/core/pod/spec/restart-rules.ts';
 import type { ContainerStatus, Pod, PodPhase, PodStatus, ContainerStateTerminated } from '../../../api/core/pod/types.ts';
 import type { Condition } from '../../../api/shared/object/object.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Release } from '../../../api/shared/releases/release.ts';
-import type { Now, Sim } from '../../../base/sim/sim.ts';
+import type { Now } from '../../../base/sim/sim.ts';
 import { deadlineExceeded, isPastDeadline } from './active-deadline.ts';
 import { containerStatus, type ContainerVerdicts, type WaitingReason } from './container-status.ts';
 import { ephemeralStatuses } from './ephemeral-containers.ts';
@@ -19,7 +18,6 @@ import { withEndedContainers } from './terminated-status.ts';
 import type { Editable } from '../../../api/shared/object/writable.ts';
 
 export interface PodStatusInputs {
-  readonly sim: Pick<Sim, 'surroundings'>;
   readonly pod: Pod;
   readonly release: Release;
   /** The last reported status. Unchanged conditions keep their transition times. */
@@ -38,15 +36,16 @@ export interface PodStatusInputs {
   readonly hostIp: string;
   readonly runtimeName: string;
   readonly now: Now;
+  /** Adds what a container had before a reload. `last` is its last reported status. */
+  readonly withSavedRun?: (status: ContainerStatus, last: ContainerStatus | undefined) => ContainerStatus;
 }
 
 export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
-  const { sim, pod, previous, runtime, hostIp, now } = inputs;
+  const { pod, previous, runtime, hostIp, now } = inputs;
   const { spec } = pod;
   const waitingFor = (spec.initContainers?.length ?? 0) > 0 ? 'PodInitializing' : 'ContainerCreating';
-  const endsBackOff = inputs.terminal && isCorrected(sim, 'NoBackOffInStoppedPod');
   // No container of a deleted pod is due for a restart, so each shows its last end.
-  const showsLastEnds = endsBackOff && pod.metadata.deletionTimestamp !== undefined;
+  const showsLastEnds = inputs.terminal && pod.metadata.deletionTimestamp !== undefined;
   const common = {
     runtime,
     waiting: showsLastEnds ? emptyMap<WaitingReason>() : inputs.waiting,
@@ -58,14 +57,16 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   };
   const statusOf = (container: Container, init: boolean): ContainerStatus => {
     const found = containerStatus(container, common, init);
-    return canRestartAll(spec) ? withRemovedInstance(found, previous) : found;
+    const last = (init ? previous.initContainerStatuses : previous.containerStatuses)?.find(({ name }) => name === container.name);
+    const counted = withKnownRestarts(inputs.withSavedRun?.(found, last) ?? found, last);
+    return canRestartAll(spec) ? withRemovedInstance(counted, previous) : counted;
   };
   const initStatuses = spec.initContainers?.map((container) => statusOf(container, true)) ?? [];
   const statuses = spec.containers.map((container) => statusOf(container, false));
   const isLate = isPastDeadline(pod, previous, now);
   const { evicted, rejected } = inputs;
   const isCutShort = isLate || evicted !== undefined || rejected !== undefined;
-  const hasInitialized = initStatuses.length > 0 && isCorrected(sim, 'SidecarHoldsNothingUp') && hasMainContainer(pod, runtime);
+  const hasInitialized = initStatuses.length > 0 && hasMainContainer(pod, runtime);
   const computed = isCutShort ? 'Failed' : phaseOf(pod, initStatuses, statuses, { terminal: inputs.terminal, hasInitialized });
   // A final phase is reported only after the containers and the sandbox have stopped. Until then the old phase remains.
   const ended = computed === 'Succeeded' || computed === 'Failed';
@@ -91,7 +92,7 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
     hostIP: hostIp,
     hostIPs: sameIps(previous.hostIPs, hostIp),
     startTime: previous.startTime ?? now.calendar.timestamp(now.nowUs),
-    containerStatuses: statuses.length > 1 && isCorrected(sim, 'SortedContainerStatuses') ? statuses.toSorted(byName) : statuses,
+    containerStatuses: statuses.length > 1 ? statuses.toSorted(byName) : statuses,
     observedGeneration: pod.metadata.generation ?? 0,
   };
   if (ip !== '') {
@@ -103,11 +104,16 @@ export function generatePodStatus(inputs: PodStatusInputs): PodStatus {
   if (debuggers !== undefined) status.ephemeralContainerStatuses = debuggers;
   if (inputs.release.has('InPlacePodLevelResourcesVerticalScaling')) Object.assign(status, resourceSums(spec));
   keepOtherFields(status, previous);
-  if (inputs.terminal) Object.assign(status, withEndedContainers(status, { endsBackOff }));
+  if (inputs.terminal) Object.assign(status, withEndedContainers(status));
   if (isLate && inputs.terminal) Object.assign(status, deadlineExceeded);
   if (evicted !== undefined && inputs.terminal) Object.assign(status, { reason: 'Evicted', message: evicted });
   if (rejected !== undefined && inputs.terminal) Object.assign(status, rejection(rejected));
   return status;
+}
+
+/** A container that the runtime does not have keeps its count, as in convertToAPIContainerStatuses. */
+function withKnownRestarts(status: ContainerStatus, last: ContainerStatus | undefined): ContainerStatus {
+  return last !== undefined && last.restartCount > status.restartCount ? { ...status, restartCount: last.restartCount } : status;
 }
 
 function byName(one: ContainerStatus, other: ContainerStatus): number {

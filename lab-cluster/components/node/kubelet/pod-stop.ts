@@ -1,6 +1,5 @@
 // Stops a pod: SIGTERM, grace period, SIGKILL, then the sandbox. Reports the final status, and removes the object of a deleted pod.
 // Models pkg/kubelet/kubelet.go SyncTerminatingPod and SyncTerminatedPod.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import type { Decision } from '../../../base/sim/decision.ts';
 import type { Context, Task } from '../../../base/sim/sim.ts';
 import { Promised } from '../../../base/sim/task.ts';
@@ -37,8 +36,7 @@ export function* stopPod(kubelet: Kubelet, worker: PodWorker, ctx: Context): Tas
     running.filter((container) => !sidecars.has(container.name)),
     ...[...sidecars].toReversed().map((name) => running.filter((container) => container.name === name)),
   ];
-  if (isCorrected(kubelet.sim, 'SharedGracePeriod')) yield* stopAll(kubelet, worker, turns, ctx);
-  else for (const turn of turns) yield* stopAll(kubelet, worker, [turn], ctx);
+  yield* stopAll(kubelet, worker, turns, ctx);
   yield* seeEnds(kubelet, worker, ctx);
   for (const sandbox of kubelet.cache.get(worker.uid).sandboxes) {
     if (sandbox.state !== 'ready') continue;

@@ -15,14 +15,9 @@ const NOT_FOUND: ContainerState = {
 };
 
 /** Containers keep waiting if their turn never came, because an earlier init container did not succeed. */
-export function withEndedContainers(
-  { containerStatuses = [], initContainerStatuses: init }: Statuses,
-  { endsBackOff }: { readonly endsBackOff: boolean },
-): Statuses {
-  const ended = (status: ContainerStatus): ContainerStatus => {
-    const keepsState = endsBackOff ? status.state?.waiting === undefined : hasStarted(status);
-    return keepsState ? status : { ...status, state: NOT_FOUND };
-  };
+export function withEndedContainers({ containerStatuses = [], initContainerStatuses: init }: Statuses): Statuses {
+  const ended = (status: ContainerStatus): ContainerStatus =>
+    status.state?.waiting === undefined ? status : { ...status, state: NOT_FOUND };
   if (init === undefined) return { containerStatuses: containerStatuses.map(ended) };
   const isInitialized = containerStatuses.some(hasStarted) || init.at(-1)?.state?.terminated?.exitCode === 0;
   const lastStarted = Math.max(0, init.findLastIndex(hasStarted));

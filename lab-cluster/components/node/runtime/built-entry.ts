@@ -13,7 +13,7 @@ import { type EntryPoint, entryPointOf, isShell } from './entry-point.ts';
 import { CLIENT_PROGRAM, DEFAULT_PATH, imageFiles, UNKNOWN_PROGRAM } from './image-files.ts';
 import { imageProgram } from './image-program.ts';
 import { isMisspelt, namedCommands } from './named-commands.ts';
-import { scriptOf } from './understood.ts';
+import { scriptOf } from '../images/script-of.ts';
 import { projectPlaceholder } from './start/project-placeholder.ts';
 
 const STAND_INS: ReadonlySet<string> = new Set(['absent', CLIENT_PROGRAM, UNKNOWN_PROGRAM]);
@@ -21,9 +21,9 @@ const INTERPRETERS = /^(?:python[\d.]*|node|nodejs|npm|npx|yarn)$/;
 const BUILTINS = /^(?:cd|export|set|unset|trap|wait|exit|read|local|return|shift|source|eval|umask|ulimit|command|break|continue)$/;
 const MAX_SCRIPT_DEPTH = 2;
 
-/** The configuration as if the pod had also given the settings of the Dockerfile. Other images leave it as it is. */
+/** The configuration as if the pod had also given the settings of the image's Dockerfile. */
 export function withImageSettings(image: ImageDefinition, config: ContainerConfig): ContainerConfig {
-  if (image.built === undefined) return config;
+  if (image.built === undefined) return withArgsAsCommand(image, config);
   const { settings, account } = image.built;
   const home = account !== undefined && config.user?.uid === undefined ? [`HOME=${account.home}`] : [];
   const env = [...home, ...settings.env].map(splitVariable).map(([name, value]) => ({ name, value }));
@@ -31,7 +31,7 @@ export function withImageSettings(image: ImageDefinition, config: ContainerConfi
   if (config.command.length > 0) return own;
   const exposed = settings.ports.filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port, 10));
   const isServer = image.project === undefined && exposed.length > 0 && config.args.length === 0 && config.isInit !== true;
-  const serving = isServer ? { ...own, ports: exposed, runsToEnd: false } : own;
+  const serving = isServer ? { ...own, exposedPorts: exposed, runsToEnd: false } : own;
   const args = config.args.length > 0 ? config.args : (settings.cmd ?? []);
   if (settings.entrypoint !== undefined && settings.entrypoint.length > 0) return { ...serving, command: settings.entrypoint, args };
   const [first = '-'] = args;
@@ -39,6 +39,13 @@ export function withImageSettings(image: ImageDefinition, config: ContainerConfi
   const isOther = !first.startsWith('-') && !image.executables.includes(first) && image.entrypoint === undefined;
   const isCommand = isOther && (image.isUnlisted === true || image.args === 'command' || locate(image, own, first) !== undefined);
   return settings.entrypoint !== undefined || isCommand ? { ...serving, command: args, args: [] } : { ...serving, args };
+}
+
+/** Without an entry point, the runtime tries to execute an option in `args`. A Dockerfile that was only guessed doesn't prove that. */
+function withArgsAsCommand({ project }: ImageDefinition, config: ContainerConfig): ContainerConfig {
+  if (project?.lacksEntrypoint !== true || project.isNameGuessed) return config;
+  const startsWithOption = config.command.length === 0 && config.args[0]?.startsWith('-') === true;
+  return startsWithOption ? { ...config, command: config.args, args: [] } : config;
 }
 
 /** Why no container can be made of a built image. `config` comes from `withImageSettings`. */

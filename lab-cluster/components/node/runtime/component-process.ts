@@ -1,6 +1,5 @@
 // Containers that are a part of the cluster, such as kube-proxy. Their image file names the component. Its simulated process runs as
 // long as the container: each ends with the other.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { keepFact } from '../../../unix/unsimulated.ts';
 import { rulesFor } from '../../operators/operator-definition.ts';
 import { slot, type Machine } from '../../../base/sim/machine.ts';
@@ -45,14 +44,12 @@ function componentsIn({ definition: { component, operator }, argv }: ContainerRe
 
 /** As the cluster's own component, the program is not the image's server. */
 export function definitionFor(
-  { components, sim }: Daemon,
+  { components }: Daemon,
   image: ImageDefinition,
   sandbox: CriSandbox,
   config: ContainerConfig,
 ): ImageDefinition {
-  if (image.server?.[0] === 'wordpress' && !isCorrected(sim, 'WordPressPorts'))
-    return { ...image, configuredBy: image.configuredBy.filter((path) => path !== '/etc/apache2/ports.conf') };
-  if (image.onlyWith !== undefined) return withOption(sim, image, config);
+  if (image.onlyWith !== undefined) return withOption(image, config);
   if (CONTROL_PLANE.has(image.component) && image.component !== undefined && components?.isNeeded(image.component, sandbox) === true) {
     // It writes its log itself.
     const { server: _, ...rest } = image;
@@ -64,12 +61,11 @@ export function definitionFor(
 }
 
 /** Without the option `onlyWith`, neither the server nor the component runs. Only Traefik's server has other work. */
-function withOption(sim: Daemon['sim'], image: ImageDefinition, { command, args, image: name }: ContainerConfig): ImageDefinition {
+function withOption(image: ImageDefinition, { command, args, image: name }: ContainerConfig): ImageDefinition {
   const forms = new Set([`${image.onlyWith}`, `${image.onlyWith}=true`].map((form) => form.toLowerCase()));
   const isPassed = [...command, ...args].some((word) => forms.has(word.toLowerCase()));
   const { server, component: _, ...plain } = image;
   if (server?.[0] !== 'traefik-proxy') return isPassed ? image : plain;
-  if (!isCorrected(sim, 'TraefikIngresses')) return isPassed ? { ...image, server: ['gateway-proxy', '--flavour=traefik'] } : plain;
   // Simplified: release 1 has other options, so it runs like an unknown image.
   if (isBefore(versionOf(image, name), '2')) return unlistedImage(image.repository);
   return isPassed ? image : { ...plain, server };

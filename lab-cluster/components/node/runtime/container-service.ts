@@ -23,10 +23,11 @@ import { besideTwins } from './twin-containers.ts';
 import type { StartFailure } from './products/product.ts';
 import { type ContainerRecord, containersOf, isAlive } from './container-table.ts';
 import { entryAfterStart, isOwnProgram } from './start/start-entry.ts';
+import { startGapsOf } from './start/start-gaps.ts';
 import { hasStartScript, runStartScript } from './start/start-script.ts';
 import { withoutInterpreter } from './start/missing-interpreter.ts';
 import type { MissingInterpreter } from '../../../unix/system/executable.ts';
-import { releasePid, reservePid } from '../kernel/pids.ts';
+import { releasePid, pidOf } from '../kernel/pids.ts';
 import { recordRun } from './run-records.ts';
 
 const SIGKILL_EXIT_CODE = 137;
@@ -36,6 +37,7 @@ const LONG_RUN_US = 600_000_000;
 const REAP_US = 2_000;
 /** What a process serves until one of its programs says more. */
 const NO_SERVER: Program = { stages: [{ doing: 'working' }], exitCode: 0, ports: [] };
+const WARM_START_MS = 1_000;
 /** Simplified: all runtimes use the words of containerd. */
 const CREATE_ERRORS: ReadonlyMap<ReturnType<typeof builtImageProblem>, string> = new Map([
   [
@@ -62,7 +64,7 @@ export function createContainer(
   const unmounted = mountImages(daemon, sandbox, config);
   if (unmounted !== undefined) return done({ ok: false, error: { code: 'Unknown', message: unmounted } }, ctx);
   const span = sim.trace.start('runtime', ctx, { verb: 'create', object: nameOf(sandbox, config.name) });
-  const definition = definitionFor(daemon, found, sandbox, config);
+  const definition = withWarmStart(definitionFor(daemon, found, sandbox, config), config);
   const rivals = serversOnSamePort(daemon, sandbox, definition);
   // They have their ports before this container starts.
   for (const { id } of rivals) openSystem(daemon, id);
@@ -94,6 +96,7 @@ export function createContainer(
       argv: entry.argv,
       isProcess: entry.program === undefined,
       program: entry.program ?? NO_SERVER,
+      gaps: start?.met?.effect === 'exit' ? [] : startGapsOf(definition, config, entry),
       ...(start !== undefined && (start.problem !== undefined || entry.program === undefined) && { start }),
       cause: span,
     };
@@ -110,6 +113,10 @@ export function createContainer(
     putContainer(daemon, container, span);
     done({ ok: true, value: container }, span);
   });
+}
+
+function withWarmStart(definition: ImageDefinition, { isWarm }: ContainerConfig): ImageDefinition {
+  return isWarm === true && definition.startMs > WARM_START_MS ? { ...definition, startMs: WARM_START_MS } : definition;
 }
 
 /** The running containers of a pod whose servers listen on a port that another image's server needs, too. */
@@ -134,7 +141,7 @@ export function startContainer(
   const span = sim.trace.start('runtime', ctx, { verb: 'start', object: nameOf(sandbox, planned.name) });
   sim.clock.after(aboutUs(sim, daemon.times.startMs), ctx.background, () => {
     const nowUs = sim.clock.nowUs;
-    reservePid(sim, containerId);
+    pidOf(sim.machine, containerId);
     const run = recordRun(daemon, planned, sandbox);
     freezeSubPaths(sim.machine, planned.podUid, planned.config.mounts);
     const failure =

@@ -1,6 +1,5 @@
 // What the processes of a container begin with: its writable layer, volumes, user, folder and variables.
 // Models containerd's internal/cri/server/container_create.go, and what runc adds.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { toBytes } from '../../../unix/bytes.ts';
 import { filesOf } from '../../../unix/files/volume-files.ts';
 import { Volume } from '../../../unix/files/volume.ts';
@@ -66,12 +65,11 @@ export function ownLayer(setup: Setup): Volume {
   if (terminationMessagePath !== TERMINATION_MESSAGE_PATH) putFile(volume, toBytes(terminationMessagePath), '', 0o666);
   if (setup.computed !== undefined) putProgram(volume, COMPUTED_ENTRY, COMPUTED_PROGRAM);
   const words = [...config.command, ...config.args];
-  if (Object.keys(image.files).some((path) => path.startsWith('/usr/lib/jvm/')) && isCorrected(sim, 'JavaCommand'))
+  if (Object.keys(image.files).some((path) => path.startsWith('/usr/lib/jvm/')))
     expectPrograms(volume, ['java'], namedCommands(words).includes('java') ? UNKNOWN_PROGRAM : 'absent', folder);
   const [server = ''] = image.server ?? [];
   // The image's own folder comes first in PATH, so its server hides a command of BusyBox with the same name.
-  if (image.contents !== 'debian' && baseCommands.busybox.has(server) && isCorrected(sim, 'ServerBeforeBusybox'))
-    putProgram(volume, server, server);
+  if (image.contents !== 'debian' && baseCommands.busybox.has(server)) putProgram(volume, server, server);
   if (image.contents !== 'any') return volume;
   // Nothing is known of the image's own programs and files, except that it has those which the pod's command names.
   expectPrograms(volume, possibleCommands(image, namedCommands(words)), UNKNOWN_PROGRAM, folder);

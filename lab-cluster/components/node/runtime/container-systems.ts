@@ -14,7 +14,6 @@ import { runStartScript } from './start/start-script.ts';
 import { runOf } from './run-records.ts';
 import { nextPid, pidOf } from '../kernel/pids.ts';
 import { PidNamespace } from '../../../unix/system/pid-namespace.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 
 const MAX_MESSAGE_LINES = 80;
 const MAX_LOG_MESSAGE_BYTES = 2048;
@@ -44,7 +43,7 @@ export function createSystem(daemon: Daemon, container: ContainerRecord, sandbox
   const background = ctx.background || config.attempt > 0;
   const sim = simOfContainer(daemon.sim.onMachine(`container/${id.slice(0, 12)}`), { background, runsToEnd: config.runsToEnd });
   const log = logOf(daemon, id);
-  const seesNode = sandbox.config.hostPid === true && isCorrected(sim, 'HostProcesses');
+  const seesNode = sandbox.config.hostPid === true;
   const pids = seesNode
     ? new PidNamespace((pid) => (pid === 0 ? pidOf(sim.machine, id) : nextPid(sim)))
     : config.targetId === undefined

@@ -6,6 +6,7 @@ import type { ImageDefinition } from '../images/image-definition.ts';
 import { ContainerLog } from './container-log.ts';
 import type { ContainerConfig, CriContainer, CriImage, CriSandbox } from './cri.ts';
 import { type Program, type Stage, stageAt } from './program.ts';
+import type { StartGap } from './gap-types.ts';
 
 export interface ContainerRecord extends CriContainer {
   readonly config: ContainerConfig;
@@ -16,6 +17,8 @@ export interface ContainerRecord extends CriContainer {
   readonly isProcess: boolean;
   /** What it serves. */
   readonly program: Program;
+  /** What the runtime left out when it created the container. */
+  readonly gaps: readonly StartGap[];
   /** What the start script of the image has found. Absent for a computed program without a problem. */
   readonly start?: StartResult;
   /** When a process began to run the program. Absent: at the container's start. */

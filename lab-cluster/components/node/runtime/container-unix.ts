@@ -2,7 +2,6 @@
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { recordChange } from '../../../base/sim/last-changes.ts';
 import { containerTable } from './container-table.ts';
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { invariant } from '../../../base/sim/invariant.ts';
 import { slot } from '../../../base/sim/machine.ts';
 import type { Context, Micros, Sim, Task } from '../../../base/sim/sim.ts';
@@ -152,7 +151,6 @@ export class ContainerUnix extends ContainerSystem {
       sharedMemory: podSharedMemory(sim.machine, sandbox),
       programs: programsOfRelease(config.image, (programs ??= allPrograms())),
       background: false,
-      isCorrected: (name) => isCorrected(sim, name),
       hasUnknownSibling() {
         const { bySandbox, containers } = containerTable(sim.machine);
         const all = (bySandbox.get(sandbox.id) ?? []).flatMap((id) => containers.get(id) ?? []);
@@ -283,7 +281,7 @@ export class ContainerUnix extends ContainerSystem {
 
   containerOf({ system }: ShownProcess): ProcessContainer | undefined {
     const { sim, sandbox } = this.options;
-    if (system === this || system === undefined || !isCorrected(sim, 'ContainerProcesses')) return undefined;
+    if (system === this || system === undefined) return undefined;
     const { id, config } = system instanceof ContainerUnix ? system.options : { id: sandbox.id, config: PAUSE_SETTINGS };
     const other = seenFromOutside(sim.machine, sandbox, id, config, 0);
     if (this.isolation.owners.cgroup === 'node') return other;

@@ -65,8 +65,12 @@ export interface ContainerConfig extends ContainerResources {
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
-  /** Ports that the pod declares or its probes use. An image without an image file listens on them. */
+  /** The TCP ports that the container declares. An image without an image file listens on them. */
   readonly ports: readonly number[];
+  /** The ports that its probes and hooks call. That alone opens none of them. */
+  readonly probedPorts?: readonly number[];
+  /** The TCP ports of EXPOSE, if the container runs the usual program of a Dockerfile. */
+  readonly exposedPorts?: readonly number[];
   /** No other container uses the same network. */
   readonly hasOwnNetwork?: boolean;
   readonly mounts: readonly CriMount[];
@@ -80,6 +84,8 @@ export interface ContainerConfig extends ContainerResources {
   /** Capabilities of Linux besides or instead of the usual ones. */
   readonly capabilities?: { readonly add?: readonly string[]; readonly drop?: readonly string[] };
   readonly oomScoreAdjust?: number;
+  /** Simplified: it was ready before a reload, so its program skips most of its start time. */
+  readonly isWarm?: boolean;
   /** Its processes cannot gain rights: `allowPrivilegeEscalation: false`. */
   readonly hasNoNewPrivileges?: boolean;
   readonly security?: ContainerSecurity;

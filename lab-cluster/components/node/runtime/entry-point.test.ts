@@ -11,6 +11,7 @@ import { plainConfig } from './testing.ts';
 const catalogue = new ImageCatalogue(
   [
     { image: 'example/cache', writes: ['/var/cache/nginx/a', '/run/pid'].map((path) => ({ path, error: '{reason}' })) },
+    { image: 'example/ticker', server: ['sh', '-c', 'while :; do echo tick; sleep 5; done'] },
     { image: 'example/db', requiredEnv: { anyOf: ['MYSQL_ROOT_PASSWORD'], after: '700ms' } },
   ].flatMap((file) => {
     const read = readImage(file);
@@ -36,6 +37,8 @@ describe('an entry point', () => {
     ['busybox', { command: ['sleep', '10'] }, 'process'],
     ['busybox', { args: ['sh', '-c', 'echo hello'] }, 'process'],
     ['busybox', {}, 'process'],
+    ['example/ticker', {}, 'process'],
+    ['example/ticker', { runsToEnd: true }, 'process'],
     ['busybox', { command: ['notexist'] }, 'process'],
     ['nginx', { command: ['/app/start.sh'] }, 'process'],
     ['example/tool', { args: ['sh', '-c', 'exit 4'] }, 'process'],

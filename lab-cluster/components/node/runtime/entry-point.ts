@@ -11,7 +11,8 @@ import { DEFAULT_PATH, imageFiles, SERVER_ENTRY } from './image-files.ts';
 import { imageProgram } from './image-program.ts';
 import { loadedLibraries } from './named-files.ts';
 import type { Program } from './program.ts';
-import { isForeignScript, scriptOf, serverOf } from './understood.ts';
+import { scriptOf } from '../images/script-of.ts';
+import { isForeignScript, serverOf } from './understood.ts';
 
 export type EntryPoint =
   /** `program` needs no events while it runs. `argv`: as `ps` shows it. */
@@ -40,8 +41,14 @@ interface OwnCommand {
 /** A server that the pod configures runs from the beginning, because it may end with an error. Others wait for their first client. */
 function ownProgram(image: ImageDefinition, config: ContainerConfig, { options, argv, sharesPort }: OwnCommand): EntryPoint {
   const program = imageProgram(image, forOperator(image, config, argv), options);
+  if (runsOwnScript(image) && program.exitCode === 0) return { argv: [SERVER_ENTRY, ...argv] };
   const isServer = image.server !== undefined && (image.exit !== undefined || program.stages.some(({ doing }) => doing === 'serving'));
   return isServer && (sharesPort || isConfigured(image, config, options)) ? { argv: [SERVER_ENTRY, ...argv] } : { program, argv };
+}
+
+/** The script of a user's image file may do anything, so it can't wait for a client. The built-in ones only start a server. */
+function runsOwnScript({ server = [], isBuiltIn }: ImageDefinition): boolean {
+  return isShell(server[0] ?? '') && isBuiltIn !== true;
 }
 
 /** The rules of an operator decide when its container ends. */

@@ -58,7 +58,7 @@ beforeAll(() => {
   createProbed('etcd', { image: 'registry.k8s.io/etcd:3.5.1-0', command: etcd, ports: [{ containerPort: 2379 }] }, { port: 2379 });
   createProbed('podinfo', { image: podinfo }, { port: 9999 });
   createProbed('podinfo-unknown', { image: podinfo }, { port: 9999, service: 'shop' });
-  createProbed('cart', { image: shop }, { port: 7070, service: 'hipstershop.CartService' });
+  createProbed('cart', { image: shop, ports: [{ containerPort: 7070 }] }, { port: 7070, service: 'hipstershop.CartService' });
   createProbed('other', { image: 'busybox', command: ['sh', '-c', otherService] }, { port: 9000 });
   run(40);
 });

@@ -2,12 +2,12 @@
 import { rootPowers } from '../../../unix/system/capabilities.ts';
 import { isConfigured, isWithin } from '../images/configured-by.ts';
 import type { FileState, ImageDefinition, ImageExit } from '../images/image-definition.ts';
-import { evidentPorts } from '../images/evident-ports.ts';
 import { keepsRunning } from '../images/keeps-running.ts';
 import { versionOf } from '../images/versions.ts';
 import { USUAL_PORTS } from '../images/unlisted-image.ts';
 import type { ContainerConfig } from './cri.ts';
 import type { Print, Program } from './program.ts';
+import { confirmedProbePorts, placeholderPorts } from './start/placeholder-ports.ts';
 
 /** `options` are the arguments that the pod passes to the program. */
 export function imageProgram(image: ImageDefinition, config: ContainerConfig, options: readonly string[]): Program {
@@ -17,7 +17,7 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
   const texts = textsOf(image, config.image);
   const hasOwnFiles = !isConfigured(image, config, options);
   const prints = hasOwnFiles ? texts.printsWhen[ownState(config)] : texts.prints;
-  if (config.memoryLimitBytes !== undefined && image.memoryBytes > config.memoryLimitBytes)
+  if (config.memoryLimitBytes !== undefined && image.memoryBytes >= config.memoryLimitBytes)
     return { ...exitingProgram({ afterMs: image.startMs, code: 137 }, prints), exitReason: 'OOMKilled' };
   const message = writeError(image, config);
   if (message !== undefined) return exitingProgram({ afterMs: image.startMs / 2, code: 1, message }, prints);
@@ -25,7 +25,7 @@ export function imageProgram(image: ImageDefinition, config: ContainerConfig, op
   if (image.ports === undefined && config.runsToEnd && !keepsRunning(image, options, config.isInit === true ? 'init' : 'other'))
     return { ...shortTask, prints, ...(image.isUnlisted && { isPlaceholder: true }) };
   if (image.isUnlisted === true)
-    return unlistedServer(image, config, options, servingProgram(image, texts, portsOf(image, config), prints));
+    return { ...servingProgram(image, texts, [], prints), isPlaceholder: true, ...placeholderPorts(image, config, options) };
   if (!hasOwnFiles || image.ports === undefined) return servingProgram(image, texts, portsOf(image, config), prints);
   let server = texts.servers.get(prints);
   if (server === undefined) texts.servers.set(prints, (server = servingProgram(image, texts, image.ports, prints)));
@@ -44,16 +44,6 @@ function servingProgram(image: ImageDefinition, texts: ImageTexts, ports: readon
     ...(image.protocol === 'tcp' ? {} : { page: texts.page }),
     ...(image.stop === 'ignored' ? {} : { onTerm: { afterMs: image.stop.afterMs, exitCode: image.stop.code, prints: texts.lastLines } }),
   };
-}
-
-/** The server with the ports that its command line and variables make evident. */
-function unlistedServer(image: ImageDefinition, config: ContainerConfig, options: readonly string[], server: Program): Program {
-  const { command, args, env, hasOwnNetwork = false } = config;
-  const line = [...command, ...args].join(' ');
-  // A proxy in the same pod may open the number of a loopback port at the pod's address.
-  const ownsPorts = hasOwnNetwork || (image.keepsRunning !== undefined && !/127\.0\.0\.1|localhost/.test(line));
-  const { ports, loopbackPorts, servicePort } = evidentPorts({ line, options, env, assumed: server.ports, ownsPorts });
-  return { ...server, isPlaceholder: true, ports, ...(loopbackPorts.length > 0 && { loopbackPorts }), ...(servicePort && { servicePort }) };
 }
 
 /** What a program prints and serves, with the name and version of its image filled in. */
@@ -137,6 +127,8 @@ function writeError({ writes, user }: ImageDefinition, config: ContainerConfig):
 
 /** For a program that the pod configures, or whose image names no ports. It listens on the ports that the pod declares. */
 function portsOf(image: ImageDefinition, config: ContainerConfig): readonly number[] {
-  if (image.ports === undefined) return config.ports.length === 0 && config.hasOwnNetwork === true ? USUAL_PORTS : config.ports;
-  return [...new Set([...image.ports, ...config.ports])];
+  const declared = config.exposedPorts ?? config.ports;
+  const isGuessed = image.ports === undefined && declared.length === 0 && config.hasOwnNetwork === true;
+  const own = isGuessed ? USUAL_PORTS : (image.ports ?? []);
+  return [...new Set([...own, ...declared, ...confirmedProbePorts(image, config)])];
 }

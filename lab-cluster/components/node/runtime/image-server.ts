@@ -7,27 +7,23 @@ import type { Bytes, Process } from '../../../unix/program.ts';
 import type { ImageDefinition } from '../images/image-definition.ts';
 import { fillText } from './container-output.ts';
 import type { Program } from './program.ts';
-import { restoreFirstStart } from './start/data-folder.ts';
+import { openDataFolder } from './start/data-folder.ts';
 
 /** Replaces the process by the server, with the arguments that the pod passes. */
-export function* runImageServer(
-  process: Process,
-  { server: [name = '', ...options] = [], executables, ...image }: ImageDefinition,
-  program: Program,
-  check?: ReviewCheck,
-): Task<number> {
+export function* runImageServer(process: Process, image: ImageDefinition, program: Program, check?: ReviewCheck): Task<number> {
+  const { server: [name = '', ...options] = [], executables } = image;
   const { servers, tools } = loadPrograms();
   const server = [...servers, ...tools].find(({ names }) => names.includes(name));
   if (server === undefined) return yield* serveDescribed(process, program, image, check);
   readSecretFiles(process);
-  restoreFirstStart(process, { ...image, executables });
+  const dataOptions = openDataFolder(process, image);
   const isOwn = (word: Bytes): boolean => server.names.includes(word.replace(/^.*\//, '')) || executables.includes(word);
   let own = process.argv.findIndex(isOwn);
   // A start script gets the name of the program as its first argument: `args: [redis-server, /conf/redis.conf]`.
   if (executables.some((each) => each.includes('entrypoint')) && isOwn(process.argv[own + 1] ?? '')) own++;
-  const isSentinel = process.argv[Math.max(0, own)]?.endsWith('redis-sentinel') === true && process.system.isCorrected('SentinelPort');
+  const isSentinel = process.argv[Math.max(0, own)]?.endsWith('redis-sentinel') === true;
   const given = [...process.argv.slice(Math.max(0, own) + 1), ...(isSentinel ? ['--sentinel'] : [])];
-  yield* process.exec([name, ...options.map(toBytes), ...given]);
+  yield* process.exec([name, ...options.map(toBytes), ...given, ...dataOptions]);
   return yield* serveDescribed(process, program);
 }
 

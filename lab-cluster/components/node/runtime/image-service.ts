@@ -79,8 +79,7 @@ export function pullImage(
 }
 
 type Resolved =
-  | { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number }
-  | Extract<CriReply<never>, { readonly ok: false }>;
+  { readonly ok: true; readonly value: CriImage; readonly extraPullMs: number } | Extract<CriReply<never>, { readonly ok: false }>;
 
 /** Only the simulated registry checks logins. */
 function accessRefusal({ catalogue, product }: Daemon, name: string, logins: readonly RegistryLogin[]): Resolved | undefined {

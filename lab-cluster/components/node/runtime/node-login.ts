@@ -1,5 +1,4 @@
 // Runs the shell of a node for a user who logs in with ssh.
-import { isCorrected } from '../../../api/shared/releases/generations.ts';
 import { cleanPath } from '../../../base/text/clean-path.ts';
 import { recordChange } from '../../../base/sim/last-changes.ts';
 import type { ApiResponse } from '../../../api/shared/requests/request.ts';
@@ -111,8 +110,6 @@ export class LoginSystem extends ContainerSystem {
       mounts,
       pids,
       machine: facts,
-      // Its programs have always had every correction. But kubectl must apply the manifest that its generation had.
-      isCorrected: (name) => name !== 'MetalLbWebhook' || isCorrected(sim, name),
     });
     this.#client = client;
   }

@@ -15,10 +15,11 @@ import type { ContainerConfig } from './cri.ts';
 import { CLIENT_PROGRAM, COMPUTED_PROGRAM, OWN_PROGRAM, SERVER_ENTRY, UNKNOWN_PROGRAM } from './image-files.ts';
 import { imageProgram } from './image-program.ts';
 import { runImageServer, serveLater } from './image-server.ts';
-import { lifetimeUs, type Program as DescribedProgram } from './program.ts';
+import { lifetimeUs, placeholderFact, type Program as DescribedProgram } from './program.ts';
 import { reviewChecks } from './review-checks.ts';
 import { hasStartScript, programAfter, type StartCommand } from './start/start-script.ts';
-import { scriptOf, serverOf } from './understood.ts';
+import { scriptOf } from '../images/script-of.ts';
+import { serverOf } from './understood.ts';
 
 /** The container in which a program runs. */
 export interface ProgramHost {
@@ -48,7 +49,7 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
       const result = hasStartScript(image) ? yield* passStartScript(process, host, env) : {};
       dropIgnoredVariables(process, image, result);
       const program = programAfter(imageProgram(image, { ...host.config, env }, process.argv.slice(1).map(toText)), result);
-      if (program.isPlaceholder) process.record({ type: 'placeholder' });
+      if (program.isPlaceholder) process.record(placeholderFact(program));
       const isServer =
         result.met?.effect !== 'exit' &&
         (process.argv[0] === SERVER_ENTRY || result.met?.effect === 'loopback' || startsDatabase(process, image, program));
@@ -65,11 +66,11 @@ export function ownPrograms(hostOf: (system: System) => ProgramHost): ReadonlyMa
 }
 
 /** A script calls the image's entry point. A description cannot answer the clients of a database. */
-function startsDatabase({ argv, system }: Process, image: ImageDefinition, { ports }: DescribedProgram): boolean {
+function startsDatabase({ argv }: Process, image: ImageDefinition, { ports }: DescribedProgram): boolean {
   const [first = '', ...words] = argv.map(toText);
   const isDatabase = image.server !== undefined && image.protocol === 'tcp' && ports.length > 0;
   const isEntryPoint = first.includes('entrypoint') && ownOptions(image, [first], words) !== undefined;
-  return isDatabase && isEntryPoint && system.isCorrected('DatabaseBehindScript');
+  return isDatabase && isEntryPoint;
 }
 
 function* printExit(process: Process, { lines, exitCode }: Exit): Task<number> {

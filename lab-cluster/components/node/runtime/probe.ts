@@ -5,13 +5,14 @@ import { probeHttp, probeTcp } from '../../../unix/http/probe.ts';
 import { withDeadline } from '../../../unix/sockets/deadline.ts';
 import { isLoopback } from '../../../unix/sockets/loopback.ts';
 import type { ComponentSocket } from './component-types.ts';
-import { type ContainerRecord, containersOf, containerTable, isListening } from './container-table.ts';
+import { type ContainerRecord, containersOf, containerTable } from './container-table.ts';
 import type { ProbeAction, ProbeResult } from './cri.ts';
 import type { Daemon } from './daemon.ts';
 import { probeGrpc } from './grpc-probe.ts';
 import { connectFromNode, connectOnNode, isPortOpen } from './pod-ports.ts';
 import { probeFailures } from './probe-failures.ts';
 import { HTTP_TIMED_OUT, probeHost, urlOf } from './probe-host.ts';
+import { acceptsAt } from './service-targets.ts';
 
 interface ProbeTarget {
   readonly container: ContainerRecord;
@@ -43,7 +44,7 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
   if (action.kind === 'tcp')
     return reachesPod && isPortOpen(sim, ip, port) ? { success: true, output: '' } : yield* probeTcp(connect, host, port);
   const isComputed = !container.isProcess && container.definition.server === undefined && container.fault === undefined;
-  if (reachesPod && isComputed && isListening(container, port, sim.clock.nowUs)) {
+  if (reachesPod && isComputed && acceptsAt(sim.machine, container, port, sim.clock.nowUs)) {
     return computedAnswer(container, ip, action);
   }
   const { scheme, path, userAgent, headers = [], timeoutSeconds = 1 } = action;
@@ -60,7 +61,7 @@ export function* probeContainer(daemon: Daemon, target: ProbeTarget, action: Pro
 /** Simplified: a program of which only the pod's ports are known answers each gRPC probe, because its manifest has the probe. */
 function isUnknownServer({ machine, clock }: Sim, { sandboxId }: ContainerRecord, port: number): boolean {
   return containersOf(containerTable(machine), sandboxId).some(
-    (each) => each.definition.server === undefined && each.definition.ports === undefined && isListening(each, port, clock.nowUs),
+    (each) => each.definition.server === undefined && each.definition.ports === undefined && acceptsAt(machine, each, port, clock.nowUs),
   );
 }
 

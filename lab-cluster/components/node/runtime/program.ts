@@ -1,6 +1,7 @@
 // Describes what a simulated process does, as data: its stages, its end and its reaction to SIGTERM.
 // Its state at any time follows from the time since its start, so a running container costs no events.
 import type { Micros } from '../../../base/sim/sim.ts';
+import type { PortSource, Unsimulated } from '../../../unix/unsimulated.ts';
 import type { FileState } from '../images/image-definition.ts';
 import type { ComponentSocket } from './component-types.ts';
 
@@ -33,8 +34,10 @@ export interface Program {
   readonly ports: readonly number[];
   /** The `ports` that only the pod itself reaches. */
   readonly loopbackPorts?: readonly number[];
-  /** A placeholder also listens where its Services send: at any such port, or only at this one. */
-  readonly servicePort?: 'any' | number;
+  /** Why a placeholder listens on `ports`. Absent if it only runs to its end. */
+  readonly portSource?: PortSource;
+  /** Nothing says where the real program listens, so the placeholder also listens where its Services send. */
+  readonly followsServices?: true;
   /** Where a component listens, if its flags decide that. */
   readonly sockets?: readonly ComponentSocket[];
   /** Ports that do not speak TLS, and ports that require it. All others accept both. */
@@ -55,6 +58,11 @@ export interface Program {
   readonly exitReason?: 'OOMKilled';
   /** The last line of the log, unless the container is stopped before. */
   readonly exitMessage?: string;
+}
+
+/** The record of a placeholder that starts. */
+export function placeholderFact({ ports, portSource, followsServices }: Program): Unsimulated {
+  return { type: 'placeholder', ...(portSource && { listens: { ports, source: portSource, followsServices } }) };
 }
 
 /** How long the program runs, or undefined if it runs until it is stopped. */

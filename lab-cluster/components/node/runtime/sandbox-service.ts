@@ -11,7 +11,7 @@ import { hexIdentifier } from './identifier.ts';
 import { containersOf } from './container-table.ts';
 import { forgetPodProcesses } from './pod-processes.ts';
 import { memoryFailure } from './start-obstacles.ts';
-import { releasePid, reservePid } from '../kernel/pids.ts';
+import { releasePid, pidOf } from '../kernel/pids.ts';
 
 export function runSandbox(
   daemon: Daemon,
@@ -54,7 +54,7 @@ export function runSandbox(
     const sandbox: CriSandbox = { id, config, ip: network.address, state: 'ready', createdAtUs: sim.clock.nowUs };
     table.sandboxes.set(id, sandbox);
     table.bySandbox.set(id, []);
-    for (const process of [`shim ${id}`, id]) reservePid(sim, process);
+    for (const process of [`shim ${id}`, id]) pidOf(sim.machine, process);
     if (!config.hostNetwork) table.byAddress.set(sandbox.ip, id);
     endPodSpan(daemon, span, config.podUid, sandboxMade({ id, address: config.hostNetwork ? undefined : sandbox.ip }));
     emit(daemon, { type: 'sandbox', sandbox, removed: false }, span);

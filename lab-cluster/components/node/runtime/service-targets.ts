@@ -15,10 +15,10 @@ export function setServiceTargets({ kernel }: Machine, targetsOf: TargetsOfPod):
 
 /** The ports of a placeholder beyond those of its program. */
 export function portsForServices({ kernel }: Machine, { podUid, program }: Pick<ContainerRecord, 'podUid' | 'program'>): readonly number[] {
-  const { servicePort, ports } = program;
-  if (servicePort === undefined || ports.length === 0) return [];
+  const { followsServices, ports } = program;
+  if (followsServices !== true || ports.length === 0) return [];
   const targets = (kernel.get(SLOT) as TargetsOfPod | undefined)?.(podUid) ?? [];
-  return targets.filter((port) => !ports.includes(port) && (servicePort === 'any' || servicePort === port));
+  return targets.filter((port) => !ports.includes(port));
 }
 
 /** The placeholder's own port whose server also takes the connections to `port`. Undefined if it does not take them now. */

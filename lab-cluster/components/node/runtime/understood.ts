@@ -15,14 +15,6 @@ export function isForeignScript(argv: readonly string[]): boolean {
   return found?.understands?.(argv.map(toBytes)) === false;
 }
 
-/** The file that a scripting language runs: `app.py` of `python3 -u app.py`. Undefined: the command line has its program, or needs none. */
-export function scriptOf(argv: readonly string[]): string | undefined {
-  if (!/^(?:python[\d.]*|node|nodejs)$/.test(baseName(argv))) return undefined;
-  const operands = argv.slice(1);
-  const first = operands.findIndex((word) => !word.startsWith('-'));
-  return operands.slice(0, first).some((word) => /^-(?:[a-zA-Z]*[cmep]|-eval|-print)$/.test(word)) ? undefined : operands[first];
-}
-
 function baseName([name = '']: readonly string[]): string {
   return name.replace(/^.*\//, '');
 }

@@ -94,7 +94,7 @@ export function buildPoint(source: NodeSource, { pods: [pod], steps, lit, runtim
       tone: 'bad',
       badge: 'pod',
       sentence,
-      note: `The cause: ${source.masked(pod.key, why.short?.headline ?? why.because)}.`,
+      note: `The cause: ${why.short?.headline ?? why.because}.`,
       cardActions,
     };
   }

@@ -4,6 +4,7 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { ManifestPath, PodBox } from '../../../pictures/inside/pod-types.ts';
 import { specPath } from './manifest-paths.ts';
 import type { PodFacts } from './pod-facts.ts';
+import { isFreeText } from '../../judge/hidden-secrets.ts';
 
 const MAX_VALUE_LENGTH = 60;
 
@@ -18,7 +19,8 @@ export function blamedField(facts: PodFacts): PodBox['blamed'] {
   const steps = path.slice(holder?.length ?? path.length).filter((step) => typeof step === 'string');
   // The judge also points at the image when a setting is missing, and no field is wrong.
   if (steps.length === 0 || steps[0] === 'image') return undefined;
-  const value = facts.masked(valueText(valueAt(owner, path)));
+  const written = valueText(valueAt(owner, path));
+  const value = isFreeText(path) ? facts.masked(written) : written;
   const ending = value === '' || value.length > MAX_VALUE_LENGTH ? '' : `: ${value}`;
   const names = steps.map((_, index) => steps.slice(index).join('.'));
   return { path, words: names.map((name) => name + ending) };

@@ -59,7 +59,7 @@ export function containerAt(facts: PodFacts, life: Life, all: readonly Life[]): 
   };
 }
 
-/** In old histories, a wait can count from the end before the last. A new image or a deletion ends the wait early. */
+/** After a failed probe, a wait can count from the end before the last. A new image or a deletion ends the wait early. */
 export function backOffsOf(facts: PodFacts, life: Life): readonly BackOff[] {
   const deletedUs = facts.versions.find(({ value }) => value.metadata.deletionTimestamp !== undefined)?.timeUs ?? facts.goneUs ?? Infinity;
   return recordsOf(facts, 'back-off').flatMap(({ name, before, atUs, notedUs = atUs, delayMs }) => {

@@ -90,5 +90,5 @@ function problemOf(facts: PodFacts): PodBox['problem'] {
   // The scheduler's message names no label, taint or amount.
   const detailed = facts.pod.spec.nodeName || why.steps[0] === undefined ? undefined : `${headline}. ${why.steps[0].replace(/\.$/, '')}`;
   const text = [detailed, because, cause].find((each) => each !== undefined && each.length <= MAX_PROBLEM_LENGTH) ?? headline;
-  return { text: facts.masked(text), container: why.cause?.container };
+  return { text, container: why.cause?.container };
 }

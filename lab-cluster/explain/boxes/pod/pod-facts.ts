@@ -60,7 +60,7 @@ export interface PodFacts {
   /** Whether a node's kernel has such a rule in the present. */
   isRoutedNow(service: string): boolean;
   requestsBetween(fromUs: number, untilUs: number): Iterable<LoggedRequest>;
-  /** Without the values of Secrets. */
+  /** Without the values of Secrets. Not for our own sentences, which it would garble. */
   masked(text: string): string;
 }
 

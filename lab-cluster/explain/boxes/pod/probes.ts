@@ -60,7 +60,7 @@ function probeAt(facts: PodFacts, life: Life, probe: ProbeName, spec: Probe): Po
   return {
     probe,
     path: containerPath(facts.owner, name, `${probe}Probe`),
-    action: facts.masked(actionText(spec)),
+    action: actionText(spec, facts),
     periodS,
     failureThreshold,
     result: record === undefined ? 'idle' : resultOf(record, life.isAssumed),
@@ -93,10 +93,10 @@ function countAt(record: ProbeRecord, atUs: number): number {
   return low;
 }
 
-function actionText({ httpGet, tcpSocket, grpc, exec }: Probe): string {
-  if (httpGet !== undefined) return `GET :${httpGet.port}${(httpGet.path ?? '').replace(/^\/?/, '/')}`;
+function actionText({ httpGet, tcpSocket, grpc, exec }: Probe, facts: PodFacts): string {
+  if (httpGet !== undefined) return `GET :${httpGet.port}${facts.masked(httpGet.path ?? '').replace(/^\/?/, '/')}`;
   if (tcpSocket !== undefined) return `TCP :${tcpSocket.port}`;
-  return grpc === undefined ? (exec?.command ?? []).join(' ').replace(/\s+/g, ' ') : `gRPC :${grpc.port}`;
+  return grpc === undefined ? facts.masked((exec?.command ?? []).join(' ')).replace(/\s+/g, ' ') : `gRPC :${grpc.port}`;
 }
 
 /** Shortens the message of the kubelet. */

@@ -93,7 +93,7 @@ function sendsOf(situation: Situation): Said {
   const old = served.filter(({ member }) => member.isOld).length;
   if (served.length === 0) return { words: 'sends to none of these pods', tone: 'warn' };
   const why = source.why(`services/${service?.metadata.namespace}/${service?.metadata.name}`);
-  if (why?.verdict === 'broken') return { words: [source.masked(why.short?.ownState ?? 'has a problem'), 'has a problem'], tone: 'bad' };
+  if (why?.verdict === 'broken') return { words: [why.short?.ownState ?? 'has a problem', 'has a problem'], tone: 'bad' };
   if (service?.spec.publishNotReadyAddresses === true) return { words: 'also sends to pods that are not ready' };
   if (old === 0) return { words: 'sends to the ready pods' };
   return { words: old === served.length ? 'sends only to old pods' : 'sends to ready pods, old and new' };

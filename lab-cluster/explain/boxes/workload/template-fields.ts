@@ -6,6 +6,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { FieldChange } from '../../../pictures/inside/workload/workload-types.ts';
 import { specFieldAt } from '../../judge/revisions/spec-changes.ts';
 import type { Situation } from './situation.ts';
+import { isFreeText } from '../../judge/hidden-secrets.ts';
 
 interface Difference {
   /** An item of a list has its name here. */
@@ -42,8 +43,7 @@ export function changedFields({ source, why, workload }: Situation, own: PodTemp
     return 4 + ['annotations', 'labels'].indexOf(each.path[0] ?? '');
   };
   const shown = ({ path }: Difference, value: unknown): string => {
-    // The name of an image is public, so a mask in it would give the Secret away.
-    const text = path.length === 3 && path[2] === 'image' ? valueText(value) : source.masked(valueText(value));
+    const text = isFreeText(path) || typeof value === 'object' ? source.masked(valueText(value)) : valueText(value);
     return text.replace(HASH_START, '$1…').replaceAll(/\s+/g, ' ');
   };
   const hasOneContainer = own.spec.containers.length === 1;

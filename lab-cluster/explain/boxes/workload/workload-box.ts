@@ -116,7 +116,7 @@ function noticeOf(situation: Situation, why: Why | undefined): Notice | undefine
     why.cause?.object.kind === 'Pod' && TOLD_OF_THE_POD.includes(why.cause.name) ? `Pod ${why.cause.object.name}: ${because}` : undefined;
   const brief = [cause, headline].map((text) => text && (limit ? `${text} (perhaps only in this simulation)` : text));
   return {
-    words: [foreseen, detailed, ...held, ofPod, because, ...brief].flatMap((text) => (text ? asSentence(source, text) : [])),
+    words: [foreseen, detailed, ...held, ofPod, because, ...brief].flatMap((text) => (text ? asSentence(text) : [])),
     tone: unfinishedState({ ...situation, why }) === 'failing' && why.verdict === 'broken' ? 'bad' : 'warn',
     place: why.place?.object.uid === source.workload.metadata.uid ? { object: source.object, path: why.place.path } : undefined,
   };
@@ -124,7 +124,7 @@ function noticeOf(situation: Situation, why: Why | undefined): Notice | undefine
 
 /** An assumption is said once: at the foot, or in the head if it takes a sentence of its own. */
 function assumedOf(situation: Situation, why: Why | undefined): { readonly foot?: AssumedObjects; readonly notice?: Notice } {
-  const { podAssumption, workload, pods, source } = situation;
+  const { podAssumption, workload, pods } = situation;
   if (situation.why?.cause?.name === 'not-simulated' && pods.some(({ phase }) => phase === 'failing'))
     return {
       notice: { words: 'Kubelab cannot run this program, so its pods fail here. They may work in a real cluster.', tone: 'assumed' },
@@ -136,16 +136,15 @@ function assumedOf(situation: Situation, why: Why | undefined): { readonly foot?
   if (assumption === undefined) return {};
   if (OF_PROGRAMS.includes(assumption.name)) return { foot: { programs: [workload.metadata.name] } };
   if (own === undefined || OF_SURROUNDINGS.includes(own.name)) return { foot: { programs: [], others: 1 } };
-  return { notice: { words: [own.text, own.summary].map((text) => asSentence(source, text)), tone: 'assumed' } };
+  return { notice: { words: [own.text, own.summary].map(asSentence), tone: 'assumed' } };
 }
 
 /** The picture has the cause, so the card says what it means. */
 function findingMessage(situation: Situation, why: Why | undefined, kind: string): Message | undefined {
-  const { source } = situation;
   if (why?.short === undefined || !hasNews(situation, why) || why.standing === 'transient') return undefined;
   // Without a pod there is no symptom, and the headline would only repeat the picture.
   const advice = why.verdict === 'broken' && situation.lives.length === 0 ? why.repair : undefined;
-  const note = asSentence(source, advice === undefined ? why.short.headline : advice.text);
+  const note = asSentence(advice === undefined ? why.short.headline : advice.text);
   const old = situation.pods.filter(({ member }) => member.isOld);
   const oldFailToo = old.length > 0 && old.every(({ member }) => member.state === 'failing' || member.state === 'waiting');
   if (why.outcome !== undefined)
@@ -153,11 +152,11 @@ function findingMessage(situation: Situation, why: Why | undefined, kind: string
       sentence: [{ strong: why.outcome }],
       note: oldFailToo ? 'So a rollback may not help.' : 'Kubernetes never undoes a rollout for you.',
     };
-  return { sentence: [`This ${kind} `, { strong: source.masked(why.short.ownState) }, '.'], note };
+  return { sentence: [`This ${kind} `, { strong: why.short.ownState }, '.'], note };
 }
 
 /** The name of a field keeps its small first letter. */
-function asSentence(source: WorkloadSource, clause: string): string {
-  const text = `${withShortNames(source.masked(clause)).replace(/\.$/, '')}.`;
+function asSentence(clause: string): string {
+  const text = `${withShortNames(clause).replace(/\.$/, '')}.`;
   return /^[a-z]+[ ,]/.test(text) ? upperFirst(text) : text;
 }

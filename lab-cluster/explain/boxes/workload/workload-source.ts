@@ -44,7 +44,7 @@ export interface WorkloadSource<T extends KubeObject = KubeObject> {
   readRequests(reader: RequestReader): readonly FoundRequest[];
   /** `namespace/name` of the Service for which a request was meant, if it reached no pod of any. */
   missedService(request: LoggedRequest): string | undefined;
-  /** Without the values of Secrets. */
+  /** Without the values of Secrets. Not for our own sentences, which it would garble. */
   masked(text: string): string;
 }
 

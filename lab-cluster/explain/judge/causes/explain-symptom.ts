@@ -43,12 +43,15 @@ export function explainSymptom(observation: Finding, object: KubeObject, source:
   const candidates = candidateMistakes(observation, symptom, reading, object, source);
   const mistake = confirmedAmong(candidates, observation, symptom, reading);
   if (mistake === undefined) return reading && { facts: factsOf(reading, observation), reason: reading };
+  // The warning about the same two lines proves no more than the placeholder does.
+  if (reading?.disagreement !== undefined && !isCertain(mistake))
+    return { facts: { ...factsOf(reading, observation), mistake }, reason: reading };
   const facts = { mistake, ...(isOfThisPod(reading) && reading?.cause && { cause: reading.cause }) };
   return { facts, reason: examinedCauses.mistake({ mistake, object }) };
 }
 
-function factsOf({ cause, field = [], mistake, behind, isAssumed }: Reading, observation: Finding): Facts {
-  return { ...(cause && { cause }), field: observation.field ?? field, mistake, behind, ...(isAssumed && { isAssumed }) };
+function factsOf({ cause, field = [], mistake, disagreement, behind, isAssumed }: Reading, observation: Finding): Facts {
+  return { ...(cause && { cause }), field: observation.field ?? field, mistake, disagreement, behind, ...(isAssumed && { isAssumed }) };
 }
 
 /** The mistakes of the model that can lead to this symptom, at the field where it has shown. */

@@ -14,7 +14,8 @@ export interface Failure {
   readonly ask: Ask;
 }
 
-export interface Reading extends Pick<ExplainedCause, 'diagnosis' | 'cause' | 'field' | 'mistake' | 'behind' | 'isAssumed'> {
+export interface Reading
+  extends Pick<ExplainedCause, 'diagnosis' | 'cause' | 'field' | 'mistake' | 'disagreement' | 'behind' | 'isAssumed'> {
   /** The message that was read. */
   readonly line?: string;
   /** The last output of the program names a limit of the simulation. */

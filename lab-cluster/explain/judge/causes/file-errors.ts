@@ -1,4 +1,4 @@
-// Reads the errors of file systems: permission denied, read-only file system, no such file, and errors in a configuration file.
+// Reads the errors of file systems: permission denied, read-only or full file system, no such file, and errors in a configuration file.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
@@ -50,6 +50,12 @@ export function readOnlyWrite(line: string, failure: Failure): Reading | undefin
   return mount.readOnly === true || volume.persistentVolumeClaim?.readOnly === true ? fileCauses.readOnlyMount(mounted) : undefined;
 }
 
+export function fullVolume(line: string, failure: Failure): Reading | undefined {
+  if (!/no space left on device|ENOSPC/i.test(line)) return undefined;
+  const [mounted] = pathsIn(line).flatMap((path) => mountedAt(path, failure) ?? []);
+  return mounted && fileCauses.full(mounted);
+}
+
 export function missingFile(line: string, failure: Failure): Reading | undefined {
   const isFolder = /is ?a ?directory|EISDIR/i.test(line);
   if (!isFolder && !/no such file|ENOENT|can(?:'t|not) open/i.test(line)) return undefined;
@@ -74,8 +80,8 @@ function hiddenFile(path: string, mounted: Mounted, failure: Failure): Reading |
   const files = filesOf(mounted, failure);
   if (name === '' || files?.includes(name) === true) return undefined;
   return mounted.volume.image === undefined
-    ? fileCauses.notInVolume({ mounted, name, files })
-    : fileCauses.notInImageVolume({ mounted, name });
+    ? fileCauses.notInVolume({ mounted, file: name, files })
+    : fileCauses.notInImageVolume({ mounted, file: name });
 }
 
 function nameInVolume(path: string, { mount }: Mounted): string {

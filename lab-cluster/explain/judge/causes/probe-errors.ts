@@ -5,6 +5,7 @@ import { probeFieldIn } from '../kubernetes-messages.ts';
 import { isAboutContainer, newestEvent } from '../object-events.ts';
 import { probeCauses } from '../wording/network-errors.ts';
 import type { Failure, Reading } from './failure.ts';
+import { probeDisagreement } from './port-disagreement.ts';
 
 const PROBES = ['readinessProbe', 'livenessProbe', 'startupProbe'] as const;
 
@@ -38,10 +39,14 @@ export function probeFaultIn(message: string): 'slow-command' | 'no-page' | 'den
 }
 
 function refusedProbe(probe: Probe, field: (typeof PROBES)[number], { pod, container, source }: Failure): Reading | undefined {
-  const [port, ports] = [portOf(probe, container), source.listening(pod)];
-  if (port === undefined || ports === undefined) return undefined;
-  const { open, loopback, isStarting } = ports;
+  const port = portOf(probe, container);
+  if (port === undefined) return undefined;
   const ofPort = [field, (['httpGet', 'tcpSocket'] as const).find((each) => probe[each] !== undefined) ?? 'grpc', 'port'];
+  const disagreeing = probeDisagreement({ pod, container, port, field: ofPort }, source);
+  if (disagreeing !== undefined) return { ...disagreeing, field: ofPort };
+  const ports = source.listening(pod);
+  if (ports === undefined) return undefined;
+  const { open, loopback, isStarting } = ports;
   if (loopback.includes(port)) return { ...probeCauses.loopbackOnly({ port }), field: ofPort };
   // The open ports of a pod may all belong to its other containers.
   const isAlone = lastingContainers(pod).length === 1;

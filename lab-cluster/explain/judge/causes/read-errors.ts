@@ -3,18 +3,19 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import type { ObservedName } from '../../../base/causes/catalogue.ts';
 import { definitionOf } from '../../../manifests/application/assumptions/known-image.ts';
 import { refusalOf } from '../facts/forbidden.ts';
-import { withoutSecretEvidence } from '../hidden-secrets.ts';
+import { withoutSecretEvidence, withoutSecretValues } from '../hidden-secrets.ts';
 import { containerNamed } from '../owned-pods.ts';
 import type { Ask, Symptom, WhySource } from '../question.ts';
 import { programCauses } from '../wording/read-errors.ts';
 import { missingProgram, unexecutable, unknownOption } from './command-errors.ts';
 import { type Failure, mountedAt, mountFieldOf, pathsIn, type Reader, type Reading } from './failure.ts';
-import { deniedWrite, faultyFile, missingFile, readOnlyWrite } from './file-errors.ts';
+import { deniedWrite, faultyFile, fullVolume, missingFile, readOnlyWrite } from './file-errors.ts';
 import { lostRequest, noConnection, takenPort, unknownHost } from './network-errors.ts';
 import { failedProbe } from './probe-errors.ts';
 
 /** The exact ones first: many messages also name a file and a line. */
 const READERS: readonly (readonly [Reader, ObservedName])[] = [
+  [fullVolume, 'volume-full'],
   [unwrittenFile, 'file-missing'],
   [unexecutable, 'program-not-executable'],
   [missingProgram, 'program-missing'],
@@ -46,13 +47,13 @@ export function causeInErrors(pod: Pod, symptom: Symptom, source: WhySource, ask
   for (const line of lines.toReversed()) {
     if (limits.some((limit) => line.includes(limit)))
       return { ...LIMITED, endsAtLimit: symptom.kind === 'crash' && line === errorLine(lines) };
-    if (limits.length > 0 && AFTER_LIMIT.test(line)) return unprintedLimit(limits);
+    if (limits.length > 0 && AFTER_LIMIT.test(line)) return unprintedLimit(limits, failure);
     // A probe's message is about the container itself, also if it has the words of another error.
     const readers = /^\w+ probe /.test(line) ? PROBE_READERS : READERS;
     for (const [read, cause] of readers) {
       const reading = read(line.slice(0, MAX_CHARACTERS), failure);
       if (reading === undefined) continue;
-      const isAboutFile = cause === 'write-denied' || cause === 'file-missing';
+      const isAboutFile = cause === 'write-denied' || cause === 'file-missing' || cause === 'volume-full';
       return {
         cause,
         line,
@@ -65,7 +66,7 @@ export function causeInErrors(pod: Pod, symptom: Symptom, source: WhySource, ask
     refusalOf(pod, source) ??
     lostRequest(failure) ??
     unknownProgram(symptom, failure) ??
-    (symptom.kind === 'memory' ? undefined : unprintedLimit(limits))
+    (symptom.kind === 'memory' ? undefined : unprintedLimit(limits, failure))
   );
 }
 
@@ -78,8 +79,9 @@ function unknownOwner(line: string, failure: Failure): Reading | undefined {
   return { ...programCauses.unknownOwner({ image: container.image }), isAssumed: true };
 }
 
-function unprintedLimit([limit]: readonly string[]): Reading | undefined {
-  return limit === undefined ? undefined : { ...programCauses.limitHit({ line: limit }), cause: 'not-simulated', isAssumed: true };
+function unprintedLimit([limit]: readonly string[], { pod, source }: Failure): Reading | undefined {
+  if (limit === undefined) return undefined;
+  return { ...programCauses.limitHit({ line: withoutSecretValues(limit, pod, source) }), cause: 'not-simulated', isAssumed: true };
 }
 
 /** The real image may pass a probe that its placeholder fails, and may have a file that a script misses. */
@@ -90,8 +92,9 @@ function unknownProgram({ kind, lines = [] }: Symptom, { pod, container, source 
   return { ...programCauses.unknownImage({ image: container.image }), isAssumed: true };
 }
 
-/** Programs often print a usage text, a stack trace or the rest of a response after their error. */
-const ERROR = /error|fatal|emerg|panic|denied|forbidden|cannot|can't|unable|fail|not found|no such|unknown|refused|invalid|kubelab /i;
+/** Programs often print a usage text, a stack trace or the rest of a response after their error. Redis quotes a wrong setting after `>>>`. */
+const ERROR =
+  /error|fatal|emerg|panic|denied|forbidden|cannot|can't|unable|fail|not found|no such|unknown|refused|invalid|kubelab |^>>> '/i;
 
 export function errorLine(lines: readonly string[]): string {
   const errors = lines.filter((line) => ERROR.test(line) && !/(?:aborting|"(?:status|reason)": "\w+",?)$/i.test(line));

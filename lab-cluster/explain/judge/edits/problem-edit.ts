@@ -8,7 +8,7 @@ import type { FieldEdit, Mistake } from '../../../manifests/application/model-ty
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { differingEdits } from '../../../manifests/application/changed-field.ts';
 import { revisionsOf } from '../../../clients/kubectl/revisions.ts';
-import { type Cause, chainOf } from '../cause.ts';
+import { type Cause, chainOf, disagreementIn } from '../cause.ts';
 import { mistakeBehind } from '../named-mistake.ts';
 import type { WhySource } from '../question.ts';
 import type { Why } from '../why-types.ts';
@@ -36,7 +36,15 @@ function causeEdit(why: Why, source: WhySource): ProblemEdit | undefined {
   // The judge has found that the field which the cause points to is innocent.
   if (ofRemedy !== undefined && (why.since?.isOtherSide === true || step?.do === 'set-requests')) return ofRemedy;
   const observed = chainOf(why.cause).flatMap((cause) => observedEdit(cause, source) ?? []);
-  return (mistake && mistakeEdit(mistake, source)) ?? observed.at(-1) ?? ofRemedy ?? (mistake && withoutName(mistake));
+  const ofMistake = mistake && mistakeEdit(mistake, source);
+  return agreeingEdit(why, source) ?? ofMistake ?? observed.at(-1) ?? ofRemedy ?? (mistake && withoutName(mistake));
+}
+
+function agreeingEdit({ cause }: Why, source: WhySource): ProblemEdit | undefined {
+  const disagreement = disagreementIn(cause);
+  if (disagreement === undefined || disagreement.edits.length === 0) return undefined;
+  const [object] = source.application().around.named(disagreement.asking.object);
+  return object && { object, edits: disagreement.edits };
 }
 
 /** It also repairs the other places of the object that repeat the mistake, such as a second probe. */

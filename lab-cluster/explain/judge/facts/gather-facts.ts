@@ -1,7 +1,8 @@
 // Step 1 of a question: gathers what the object's status, its events and the cluster's records show, and what the simulation assumes.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { withDistinctKind } from '../../view-model/namesake.ts';
-import { type Assumed, assumptionsOf } from '../assumptions.ts';
+import { assumptionsOf } from '../assumptions.ts';
+import type { Assumed } from '../recorded-assumptions.ts';
 import { type Ask, type Finding, hasRecovered, isHarmless, type WhySource } from '../question.ts';
 import { questions } from './registry.ts';
 

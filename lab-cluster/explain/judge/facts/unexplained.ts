@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { customState } from '../../view-model/custom-state.ts';
 import { isExtension } from '../../view-model/object-texts.ts';
-import { withoutSecretValues } from '../hidden-secrets.ts';
+import { shownEventMessage, withoutSecretValues } from '../hidden-secrets.ts';
 import { newestWarning } from '../object-events.ts';
 import { type Ask, defineQuestion, type ExplainedCause, type WhySource } from '../question.ts';
 import { standingOf } from '../standing.ts';
@@ -25,11 +25,10 @@ export const conditionFalse = defineQuestion({
 
 export function lastReport(object: KubeObject, source: WhySource): ExplainedCause {
   const [condition, warning] = [badCondition(object), newestWarning(source, object)];
-  const hidden = (message = ''): string => withoutSecretValues(message.trim(), object, source);
   return unexplainedCauses.reported({
     object,
-    condition: condition && { ...condition, message: hidden(condition.message) },
-    warning: warning && { reason: warning.reason, message: hidden(warning.message) },
+    condition: condition && { ...condition, message: withoutSecretValues(condition.message?.trim() ?? '', object, source) },
+    warning: warning && { reason: warning.reason, message: shownEventMessage(warning, object, source).trim() },
   });
 }
 
@@ -48,7 +47,7 @@ export const conditionUnmet = defineQuestion({
     const { text, health, problem, isLimit } = customState(object);
     if (health !== 'broken') return undefined;
     return {
-      ...conditionCauses.unmet({ object, condition: text, problem }),
+      ...conditionCauses.unmet({ object, condition: text, problem: problem && withoutSecretValues(problem, object, source) }),
       ...(isLimit && { isAssumed: true }),
       ...(awaitsServer(object, source, ask) && { type: 'transient' }),
     };

@@ -13,7 +13,7 @@ const LOGIN = 'envFrom: [{secretRef: {name: login}}]';
 const WORD = 'envFrom: [{secretRef: {name: word}}]';
 const OLD_CLAIM = 'PVC old storageClassName: manual';
 const MANIFESTS = [
-  'Secret login stringData: {WORD: Tulip-4821, URL: "http://ann:Daisy-77@hidden-host/a"}',
+  'Secret login stringData: {WORD: Tulip-4821, URL: "http://ann:Daisy-77@hidden-host/hidden-path"}',
   'Secret word stringData: {WORD: Tulip-4821}',
   'ConfigMap page data: {a.txt: a}',
   'ConfigMap spare',

@@ -17,6 +17,7 @@ import { storageSummaries } from './storage.ts';
 import { named, type Summary, titles } from './summary.ts';
 import { usersOf } from './users.ts';
 import { workloadSummary } from './workload.ts';
+import { shownEventMessage, withoutSecretValues } from '../hidden-secrets.ts';
 
 const SUMMARIES: Readonly<Record<string, (object: never, source: WhySource) => Summary>> = {
   ConfigMap: configSummary,
@@ -48,7 +49,7 @@ function otherSummary(object: KubeObject, source: WhySource): Summary {
   const fields = Object.keys(typeof spec === 'object' && spec !== null ? spec : object).filter((field) => !ENVELOPE.includes(field));
   const { text, problem } = customState(object);
   const [users, owner] = [usersOf(object, source), controllerOf(object)];
-  const warning = newestWarning(source, object)?.message;
+  const warning = newestWarning(source, object);
   const parts = [
     text === '' ? `sets ${named('field', fields)}` : `reports ${text}`,
     ...(owner === undefined ? [] : [`belongs to ${owner.kind} ${owner.name}`]),
@@ -57,8 +58,9 @@ function otherSummary(object: KubeObject, source: WhySource): Summary {
   return {
     state: object.kind === 'Event' ? 'only records what happened to another object' : parts.join(', and '),
     facts: [
-      problem && `Its status says ${quoted(problem)}`,
-      warning && `Its last warning was ${quoted(warning)}. kubelab does not know whether that still holds`,
+      problem && `Its status says ${quoted(withoutSecretValues(problem, object, source))}`,
+      warning &&
+        `Its last warning was ${quoted(shownEventMessage(warning, object, source))}. kubelab does not know whether that still holds`,
     ],
   };
 }

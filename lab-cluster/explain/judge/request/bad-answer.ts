@@ -3,7 +3,7 @@ import { controllerIn, INGRESS_NGINX, type IngressController } from '../../../ap
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { decodeUtf8 } from '../../../base/text/utf8.ts';
 import type { RefusingSetting } from '../../../unix/network.ts';
-import { brief, say, strong } from '../../request-flow/wording.ts';
+import { say, strong } from '../../request-flow/wording.ts';
 import { wordsOf } from '../diagnosis.ts';
 import { programFault } from '../facts/pods/program-fault.ts';
 import { inNamespace } from '../words.ts';
@@ -82,8 +82,8 @@ function missingPage(call: FailedCall, fault: FaultOf<'file' | 'page'>): Reason 
       type: 'unreadable-page',
       blames: 'application',
       label: 'permission denied',
-      detail: `cannot read ${brief(fault.file)}`,
-      because: say`the server may not read ${strong(brief(fault.file))}`,
+      detail: `cannot read ${unlessSecret(call, decoded(fault.file))}`,
+      because: say`the server may not read ${strong(unlessSecret(call, decoded(fault.file)))}`,
       advice: safe('Check the mode and owner of the file, and defaultMode or fsGroup for its volume'),
     };
   return (

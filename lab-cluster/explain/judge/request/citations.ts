@@ -10,7 +10,7 @@ import { allAddressesOf } from '../../../manifests/application/links/address-lin
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { brief, say } from '../../request-flow/wording.ts';
-import { HIDDEN, withoutSecretValues } from '../hidden-secrets.ts';
+import { hasPart, HIDDEN, secretsNear, withoutSecretValues, withoutValuesOf } from '../hidden-secrets.ts';
 import type { WhySource } from '../question.ts';
 import { mistakeRemedy } from '../remedies.ts';
 import type { FailedCall } from './failed-call.ts';
@@ -51,17 +51,18 @@ export function citeAddress(call: FailedCall, name: string, value: string | numb
   const workload = author === 'application' && sender ? workloadOf(sender) : undefined;
   const hosts = [request.asked, request.address, request.via, call.service?.metadata.name];
   const setting = workload && allAddressesOf(workload, around).find(({ host }) => hosts.includes(host))?.setting;
+  const shown = name === 'protocol' ? String(value) : shownAddress(call, value);
   const isImplied = name === 'port' && !setting?.text.includes(String(value));
   return sender && setting && !isImplied
-    ? citeSetting(call, { ...setting, name, pod: sender }, String(value))
-    : observed('The request has', name, value);
+    ? citeSetting(call, { ...setting, name, pod: sender }, shown)
+    : observed('The request has', name, shown);
 }
 
 export function citeSetting(call: FailedCall, { source, pod, path, name }: Variable, value: string): Citation {
   return source === undefined ? citePod(call, pod, path, value, name) : cite(source.object, ['data', source.key], value, name);
 }
 
-export function variablesOf({ around }: FailedCall, pod: Pod | undefined): readonly Variable[] {
+export function variablesOf({ around }: Pick<FailedCall, 'around'>, pod: Pod | undefined): readonly Variable[] {
   const workload = pod && workloadOf(pod);
   if (pod === undefined || workload === undefined) return [];
   return workload.containers
@@ -70,12 +71,23 @@ export function variablesOf({ around }: FailedCall, pod: Pod | undefined): reado
     .map(([name, setting]) => ({ ...setting, name, pod }));
 }
 
-/** Hides the name of a user, database or host if a Secret has it, also as a part of a URL. */
+/** For a path, a user or a database. Hides it if a Secret of either end has it, also as a part of a URL. */
 export function unlessSecret(call: FailedCall, name: string): string {
   const pods = [...sendersOf(call), call.receiver].filter((pod) => pod !== undefined);
   const secrets = pods.flatMap((pod) => variablesOf(call, pod)).filter(({ isSecret }) => isSecret);
   if (name !== '' && secrets.some(({ text }) => text === name || text.split(/[^\w.-]+/).includes(name))) return HIDDEN;
   return brief(pods.reduce((rest, pod) => withoutSecretValues(rest, pod, call.source), name));
+}
+
+/** For the host or port that a pod has called. One that its manifest spells out is public, even if a Secret has the same word. */
+export function shownAddress(call: FailedCall, part: string | number): string {
+  const text = String(part);
+  const workload = call.sender && workloadOf(call.sender);
+  const addresses = workload === undefined ? [] : allAddressesOf(workload, call.around);
+  const written = addresses.filter(({ host, port }) => host === part || port === part);
+  if (written.length > 0 && written.every(({ setting }) => !setting.isSecret)) return brief(text);
+  const secrets = sendersOf(call).flatMap((pod) => (pod === undefined ? [] : secretsNear(pod, call.source)));
+  return text !== '' && hasPart(secrets, text) ? HIDDEN : brief(withoutValuesOf(secrets, text));
 }
 
 /** A proxy passes on the path that it got. */

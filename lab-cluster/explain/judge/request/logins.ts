@@ -2,16 +2,17 @@
 import { type Advice, safe } from '../../../base/text/repair-harm.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { LOGIN_NAMES, type LoginPart, PRODUCT_NAMES } from '../../../manifests/application/logins.ts';
-import { say, strong } from '../../request-flow/wording.ts';
+import { brief, say, strong } from '../../request-flow/wording.ts';
 import { citePod, citeSetting, observed, unlessSecret, type Variable, variablesOf } from './citations.ts';
 import type { FailedCall } from './failed-call.ts';
 import type { Citation, FaultOf, Reason } from './reason.ts';
+import { HIDDEN } from '../hidden-secrets.ts';
 
 export function refusedByDatabase(call: FailedCall, fault: FaultOf<'login' | 'database'>): Reason {
   const common = { station: 'server', blames: call.author, object: call.sender } as const;
   const { product } = fault;
   if (fault.type === 'database') {
-    const name = unlessSecret(call, fault.name);
+    const name = shownName(call, 'database', fault.name);
     const fields = citeNames(call, 'database', fault.name);
     return {
       ...common,
@@ -39,7 +40,7 @@ export function refusedByDatabase(call: FailedCall, fault: FaultOf<'login' | 'da
       because: say`Redis ${strong('has no password')}, so it answers the client's password with an error, and many clients then give up`,
       advice: safe('Start Redis with --requirepass, or remove the password from the client'),
     };
-  const user = unlessSecret(call, fault.user);
+  const user = shownName(call, 'user', fault.user);
   const isUnknown = reason === 'unknown user';
   const detail = isUnknown ? `no user “${user}”` : `${reason}${user && ` for ${user}`}`;
   const fields = isUnknown ? citeNames(call, 'user', fault.user) : citePasswords(call, fault);
@@ -75,14 +76,20 @@ function clientVariables(call: FailedCall): readonly Variable[] {
   return call.author === 'application' ? variablesOf(call, call.sender) : [];
 }
 
+/** A user or database from a plain variable is public, even if the password is the same word. */
+function shownName(call: FailedCall, part: 'user' | 'database', sent: string): string {
+  const written = clientVariables(call).filter(({ name, text }) => LOGIN_NAMES[part].test(name) && text === sent);
+  return written.length > 0 && written.every(({ isSecret }) => !isSecret) ? brief(sent) : unlessSecret(call, sent);
+}
+
 function citeNames(call: FailedCall, part: 'user' | 'database', sent: string): NonNullable<Reason['fields']> {
   const client = clientVariables(call).find(({ name, text }) => LOGIN_NAMES[part].test(name) && text === sent);
   const server = variablesOf(call, call.receiver).find(({ name }) => LOGIN_NAMES[part].test(name));
-  const shown = unlessSecret(call, sent);
+  const shown = shownName(call, part, sent);
   return [
     client ? citeSetting(call, client, shown) : (citeUnset(call, part) ?? observed('The client sends', part, shown)),
     server && server.text !== sent
-      ? citeSetting(call, server, unlessSecret(call, server.text))
+      ? citeSetting(call, server, server.isSecret ? HIDDEN : brief(server.text))
       : observed('The server has', part, 'none of that name'),
   ];
 }

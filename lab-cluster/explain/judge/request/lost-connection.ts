@@ -15,6 +15,7 @@ import { policyDrop } from './policies.ts';
 import { closedPort } from './ports.ts';
 import type { Reason } from './reason.ts';
 import { refusedByService } from './services.ts';
+import { shownAddress } from './citations.ts';
 
 type Summary = readonly [type: Reason['type'], station: Station, label: string];
 
@@ -47,8 +48,8 @@ const SUMMARIES: Readonly<Partial<Record<WalkEnd['type'], Summary>>> = {
 export function lostConnection(call: FailedCall, loss: WalkEnd): Reason {
   if (loss.type === 'policy') return policyDrop(call, loss);
   if (loss.query !== undefined || loss.type === 'noNameServer') return unansweredQuery(call);
-  if (loss.type === 'staleRule' && call.request.address === loss.address) return unusedPodAddress(loss.address);
-  return explainedLoss(call, loss) ?? summarised(loss);
+  if (loss.type === 'staleRule' && call.request.address === loss.address) return unusedPodAddress(shownAddress(call, loss.address));
+  return explainedLoss(call, loss) ?? summarised(call, loss);
 }
 
 function explainedLoss(call: FailedCall, loss: WalkEnd): Reason | undefined {
@@ -115,9 +116,9 @@ function unreachableNode({ source }: FailedCall, address: string): Reason | unde
   };
 }
 
-function summarised(loss: WalkEnd): Reason {
+function summarised(call: FailedCall, loss: WalkEnd): Reason {
   const [type, station, label] = SUMMARIES[loss.type] ?? ['unknown', 'answer', 'no connection'];
-  const clause = verdictText(loss).replace(/\.$/, '');
+  const clause = verdictText(withShownAddress(call, loss)).replace(/\.$/, '');
   const blames = type === 'no-such-name' ? 'request' : 'unknown';
   return {
     type,
@@ -128,6 +129,14 @@ function summarised(loss: WalkEnd): Reason {
     because: say`no connection was made. ${clause}`,
     summary: say`${asClause(clause)}`,
   };
+}
+
+/** Such an end has the host, address or port that the client has asked for. */
+function withShownAddress(call: FailedCall, loss: WalkEnd): WalkEnd {
+  const { asked, address, port } = call.request;
+  const isAsked = (value: unknown): value is string | number => value === asked || value === address || value === port;
+  const fields = Object.entries(loss).map(([name, value]) => [name, name !== 'type' && isAsked(value) ? shownAddress(call, value) : value]);
+  return Object.fromEntries(fields) as WalkEnd;
 }
 
 /** The client has called the address itself, so no rule is to blame. */

@@ -6,12 +6,13 @@ import { listed } from '../../../base/text/phrases.ts';
 import { harmful, inCluster, safe } from '../../../base/text/repair-harm.ts';
 import { serviceHostOf } from '../../../manifests/application/links/service-host.ts';
 import { lookUp } from '../../../manifests/application/look-up.ts';
-import { say, strong } from '../../request-flow/wording.ts';
-import { adviceOf, cite, citeAddress, citePod, kindAndName, mistakeIn, observed, unlessSecret } from './citations.ts';
+import { brief, say, strong } from '../../request-flow/wording.ts';
+import { adviceOf, cite, citeAddress, citePod, kindAndName, mistakeIn, observed, shownAddress } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { unknownHost } from './entries.ts';
 import { type FailedCall, objectNamed, selectedPods, sendTo } from './failed-call.ts';
 import type { Reason } from './reason.ts';
+import { HIDDEN } from '../hidden-secrets.ts';
 
 /** Every reason of this file is at the station `lookup`. */
 type Lookup = Omit<Reason, 'station'>;
@@ -68,7 +69,7 @@ function misnamedPod(call: FailedCall, sender: Pod, host: string): Lookup | unde
       because: say`pod ${pod.metadata.name} would get its name from Service ${strong(subdomain)}, which does not exist`,
       advice: safe(`Create a headless Service ${subdomain} that selects the pod`),
     };
-  const shown = unlessSecret(call, host);
+  const shown = shownAddress(call, host);
   const right = [hostname, subdomain, ...(namespace === sender.metadata.namespace ? [] : [namespace])].join('.');
   return {
     ...common,
@@ -91,7 +92,8 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
     services.find((each) => selectedPods(each, source).some(isNamesake)) ?? services.find(({ metadata }) => metadata.name === near);
   if (meant !== undefined)
     return misspelt(call, host, meant, host.includes('.') ? `${meant.metadata.name}.${namespace}` : meant.metadata.name);
-  const shown = unlessSecret(call, host);
+  const shown = shownAddress(call, host);
+  const isHidden = shown !== brief(host);
   const hasPods = source.list<Pod>('pods', namespace).some(isNamesake);
   return {
     type: 'no-such-name',
@@ -99,13 +101,16 @@ function absentService(call: FailedCall, host: string, name: string, namespace: 
     label: 'no such Service',
     detail: hasPods ? `${shown} has pods, but no Service` : `no Service is named ${shown}`,
     because: say`no Service has the name ${strong(shown)}${hasPods ? ', and pods get a DNS name only from a Service' : ''}`,
-    fields: [citeAddress(call, 'host', shown), observed(`Namespace ${namespace}`, 'Services', listed(names) || 'none')],
+    fields: [
+      citeAddress(call, 'host', shown),
+      observed(isHidden && host.includes('.') ? 'Its namespace' : `Namespace ${namespace}`, 'Services', listed(names) || 'none'),
+    ],
     advice: safe('Create the Service, or correct the name'),
   };
 }
 
 function misspelt(call: FailedCall, host: string, service: Service, right: string): Lookup {
-  const shown = unlessSecret(call, host);
+  const shown = shownAddress(call, host);
   return {
     type: 'no-such-name',
     blames: call.author,
@@ -126,18 +131,17 @@ function otherNamespace(
 ): Lookup {
   const { name, namespace = '' } = service.metadata;
   const isShort = !asked.host.includes('.');
-  const suspect = isShort
-    ? cite(call.around.topOwner(sender), NAMESPACE, asked.namespace)
-    : citeAddress(call, 'namespace', asked.namespace);
+  const searched = isShort || shownAddress(call, asked.host) === brief(asked.host) ? asked.namespace : HIDDEN;
+  const suspect = isShort ? cite(call.around.topOwner(sender), NAMESPACE, asked.namespace) : citeAddress(call, 'namespace', searched);
   return {
     type: 'other-namespace',
     blames: call.author,
     label: 'other namespace',
-    detail: `${name} is in ${namespace}, not in ${asked.namespace}`,
+    detail: `${name} is in ${namespace}, not in ${searched}`,
     because: isShort
       ? say`a short name finds Services ${strong('only in the pod’s own namespace')}`
-      : say`Service ${name} is in the namespace ${strong(namespace)}, not in ${strong(asked.namespace)}`,
-    summary: say`Service ${name} is in the namespace ${namespace}, not in ${asked.namespace}`,
+      : say`Service ${name} is in the namespace ${strong(namespace)}, not in ${strong(searched)}`,
+    summary: say`Service ${name} is in the namespace ${namespace}, not in ${searched}`,
     fields: [suspect, cite(service, NAMESPACE, namespace)],
     toFix: citeAddress(call, 'host', name),
     advice: safe(`From ${sender.metadata.namespace}, call it ${name}.${namespace}`),
@@ -151,7 +155,7 @@ function outsideHost(call: FailedCall, host: string): Lookup {
     blames: 'unknown',
     label: 'unknown host',
     detail: 'not a Service, and not on the simulated internet',
-    because: say`the name ${strong(unlessSecret(call, host))} is outside the cluster, and the simulated internet has only a few hosts`,
+    because: say`the name ${strong(shownAddress(call, host))} is outside the cluster, and the simulated internet has only a few hosts`,
   };
 }
 

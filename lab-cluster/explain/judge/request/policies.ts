@@ -13,7 +13,7 @@ import { allowsPeer, allowsPort, type PolicyRule, rulesOf } from '../../../manif
 import type { Surroundings } from '../../../manifests/application/surroundings.ts';
 import type { AlternativeRequest } from '../../../pictures/request/cause-types.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { context, cite, citePod, kindAndName, observed } from './citations.ts';
+import { context, cite, citePod, kindAndName, observed, shownAddress } from './citations.ts';
 import { type FailedCall, objectNamed } from './failed-call.ts';
 import { type Drop, droppedPort, nearestMismatch, type PolicyMismatch } from './policy-mismatch.ts';
 import type { Citation, Reason } from './reason.ts';
@@ -22,16 +22,16 @@ export function policyDrop(call: FailedCall, drop: Drop): Reason {
   const policies = drop.policies.flatMap((key) => objectNamed<NetworkPolicy>('NetworkPolicy', key, call.around) ?? []);
   const [object] = policies;
   const nearest = nearestMismatch(drop, { policies, pods: call.source.list<Pod>('pods'), namespaces: call.source.list('namespaces') });
-  const fields = nearest ? citeMismatch(call, drop, nearest) : citeDenial(drop, object);
+  const fields = nearest ? citeMismatch(call, drop, nearest) : citeDenial(call, drop, object);
   if (drop.query !== undefined) {
     const hasRuleForPort = nearest !== undefined && nearest.difference.type !== 'port';
     return { ...blockedQuery(drop, object), ...(hasRuleForPort && { fields }) };
   }
   const [found, admitted] = (fields ?? []).map((field) => field && [field.name, field.value].join(isLabel(field) ? '=' : ' '));
   const deniesAll = object !== undefined && nearest === undefined;
-  const other = drop.side === 'ingress' ? drop.source : `${drop.address}:${drop.port}`;
+  const other = drop.side === 'ingress' ? drop.source : `${shownTarget(call, drop.address)}:${shownTarget(call, drop.port)}`;
   const mismatch = found && admitted ? `admits ${admitted}, not ${found}` : `no ${drop.side} rule admits ${other}`;
-  const clause = nearest ? `it admits ${admitted}, but ${differenceText(drop, nearest)}` : mismatch;
+  const clause = nearest ? `it admits ${admitted}, but ${differenceText(call, drop, nearest)}` : mismatch;
 
   return {
     type: 'policy-drop',
@@ -44,10 +44,15 @@ export function policyDrop(call: FailedCall, drop: Drop): Reason {
     summary: say`${policyName(nearest?.policy ?? object)} dropped the connection: ${deniesAll ? `it denies all ${drop.side}` : clause}`,
     fields,
     advice: safe(
-      (nearest && (adviceOnAddress(call, drop, nearest) ?? adviceOnRule(drop, nearest))) ?? `To allow it, add an ${drop.side} rule`,
+      (nearest && (adviceOnAddress(call, drop, nearest) ?? adviceOnRule(call, drop, nearest))) ?? `To allow it, add an ${drop.side} rule`,
     ),
     alternative: drop.side === 'ingress' ? fromAdmittedPod(call, drop, policies) : undefined,
   };
+}
+
+/** Behind a Service, the address and the port are those of its pod. Otherwise the client may have them from a Secret. */
+function shownTarget(call: FailedCall, part: string | number): string {
+  return call.service === undefined ? shownAddress(call, part) : String(part);
 }
 
 function dropRemark({ author, sender, receiver }: FailedCall): string {
@@ -59,10 +64,10 @@ function policyName(policy: NetworkPolicy | undefined): string {
   return policy === undefined ? 'a NetworkPolicy' : kindAndName(policy);
 }
 
-function differenceText(drop: Drop, { difference }: PolicyMismatch): string {
+function differenceText(call: FailedCall, drop: Drop, { difference }: PolicyMismatch): string {
   const end = drop.side === 'ingress' ? 'the sender' : 'the receiver';
-  if (difference.type === 'port') return `the connection uses ${usedPort(drop).value}`;
-  if (difference.type === 'address') return `${end} has the address ${difference.address}`;
+  if (difference.type === 'port') return `the connection uses ${usedPort(call, drop).value}`;
+  if (difference.type === 'address') return `${end} has the address ${shownTarget(call, difference.address)}`;
   const { namespace } = difference.pod.metadata;
   if (difference.type === 'namespace') return `${end} is in the namespace ${namespace}`;
   const { type, key, value } = difference;
@@ -71,9 +76,9 @@ function differenceText(drop: Drop, { difference }: PolicyMismatch): string {
 }
 
 /** Undefined unless the rule lacks only the port, or a pod only a label. */
-function adviceOnRule({ side, protocol, port }: Drop, { peer, difference }: PolicyMismatch): string | undefined {
+function adviceOnRule(call: FailedCall, { side, protocol, port }: Drop, { peer, difference }: PolicyMismatch): string | undefined {
   if (difference.type === 'port' && protocol !== 'icmp')
-    return `To allow it, add an ${side} rule for ${protocol.toUpperCase()} port ${port}`;
+    return `To allow it, add an ${side} rule for ${protocol.toUpperCase()} port ${shownTarget(call, port)}`;
   const wanted = difference.type === 'label' ? peer?.podSelector?.matchLabels?.[difference.key] : undefined;
   if (difference.type !== 'label' || wanted === undefined) return undefined;
   const end = side === 'ingress' ? 'sender' : 'receiver';
@@ -120,12 +125,12 @@ function admits(rule: PolicyRule, policy: NetworkPolicy, { metadata: { namespace
   return rule.peers.length === 0 || (peers.length > 0 && allowsPeer({ ...rule, peers }, policy, { namespace, labels }, around));
 }
 
-function usedPort({ protocol, port }: Drop): Citation {
-  return observed('The connection has', 'port', protocol === 'icmp' ? 'ICMP' : `${protocol.toUpperCase()} ${port}`);
+function usedPort(call: FailedCall, { protocol, port }: Drop): Citation {
+  return observed('The connection has', 'port', protocol === 'icmp' ? 'ICMP' : `${protocol.toUpperCase()} ${shownTarget(call, port)}`);
 }
 
-function citeDenial(drop: Drop, policy: NetworkPolicy | undefined): Reason['fields'] {
-  return [usedPort(drop), policy && { ...cite(policy, ['spec', 'policyTypes'], 'nothing', drop.side), title: 'The policy admits' }];
+function citeDenial(call: FailedCall, drop: Drop, policy: NetworkPolicy | undefined): Reason['fields'] {
+  return [usedPort(call, drop), policy && { ...cite(policy, ['spec', 'policyTypes'], 'nothing', drop.side), title: 'The policy admits' }];
 }
 
 function citeMismatch(
@@ -148,7 +153,7 @@ function citeMismatch(
       const ports = rule.ports.map((each) =>
         [each.protocol ?? 'TCP', each.endPort ? `${each.port}-${each.endPort}` : (each.port ?? [])].flat().join(' '),
       );
-      return [usedPort(drop), admitted([...rulePath, 'ports', 0, 'port'], listed(ports))];
+      return [usedPort(call, drop), admitted([...rulePath, 'ports', 0, 'port'], listed(ports))];
     }
     case 'address': {
       const own = observed(title, 'address', difference.address);

@@ -7,7 +7,18 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { say, strong } from '../../request-flow/wording.ts';
 import { assumptionsAbout, assumptionsOf } from '../assumptions.ts';
 import { whyOf } from '../why.ts';
-import { cite, citeAddress, citePod, citePort, declaredPorts, fromMistake, kindAndName, mistakeIn, observed } from './citations.ts';
+import {
+  cite,
+  citeAddress,
+  citePod,
+  citePort,
+  declaredPorts,
+  fromMistake,
+  kindAndName,
+  mistakeIn,
+  observed,
+  shownAddress,
+} from './citations.ts';
 import { type FailedCall, objectNamed, selectedPods, sendTo } from './failed-call.ts';
 import type { Citation, LossOf, Reason } from './reason.ts';
 
@@ -19,13 +30,14 @@ export function closedPort(call: FailedCall, loss: LossOf<'podClosed' | 'loopbac
   const open = (request.listening ?? []).map(Number).filter(Number.isInteger);
   const elsewhere = request.via === 'localhost' ? serverElsewhere(call, port) : undefined;
   if (elsewhere !== undefined) return elsewhere;
-  const common = { type: 'port-closed', station: 'port', label: `${port} closed` } as const;
+  const shown = shownPort(call, pod, port);
+  const common = { type: 'port-closed', station: 'port', label: `${shown} closed` } as const;
   if (request.protocol === 'udp' && open.includes(port))
     return {
       ...common,
       type: 'wrong-protocol',
       blames: call.author,
-      label: `UDP ${port} closed`,
+      label: `UDP ${shown} closed`,
       detail: 'the process listens on TCP, not UDP',
       because: say`the request uses ${strong('UDP')}, but the process listens on ${strong('TCP')}`,
     };
@@ -43,6 +55,7 @@ function atOtherPort(call: FailedCall, pod: Pod, port: number, open: readonly nu
     ? citePod(call, pod, [...declared.path, 'containerPort'], right)
     : observed('The process', `${listens} on`, ports);
   const target = targetOf(call, pod, port, declared?.containerPort);
+  const shown = shownPort(call, pod, port);
   const sends = target && call.service ? `${kindAndName(call.service)} sends` : 'the request goes';
   const isHeadless = call.service?.spec.clusterIP === 'None' && target === undefined;
   const repair = target ? `Set ${target.name} to ${right}` : `Use port ${right}`;
@@ -50,13 +63,18 @@ function atOtherPort(call: FailedCall, pod: Pod, port: number, open: readonly nu
     object: target ? call.service : pod,
     detail: isHeadless
       ? `a headless Service maps no ports; use ${right}`
-      : `${target?.name ?? 'port'} ${port}, but it ${listens} on ${ports}`,
-    because: say`${sends} to ${strong(String(port))}, but the process ${listens} on ${strong(ports)}`,
+      : `${target?.name ?? 'port'} ${shown}, but it ${listens} on ${ports}`,
+    because: say`${sends} to ${strong(shown)}, but the process ${listens} on ${strong(ports)}`,
     fields: [target ?? citeAddress(call, 'port', port), actual],
   } as const;
-  if (!isAssumed) return { ...found, label: `${port} closed`, blames: target ? 'application' : call.author, advice: safe(repair) };
-  const advice = safe(`${repair} if the real program listens there. If it listens on ${port}, declare that port in the container`);
-  return { ...found, label: `${port} assumed closed`, blames: 'unknown', advice };
+  if (!isAssumed) return { ...found, label: `${shown} closed`, blames: target ? 'application' : call.author, advice: safe(repair) };
+  const advice = safe(`${repair} if the real program listens there. If it listens on ${shown}, declare that port in the container`);
+  return { ...found, label: `${shown} assumed closed`, blames: 'unknown', advice };
+}
+
+/** A targetPort is public. A port that the client has chosen itself may come from a Secret. */
+function shownPort(call: FailedCall, pod: Pod | undefined, port: number): string {
+  return pod !== undefined && targetOf(call, pod, port, undefined) !== undefined ? String(port) : shownAddress(call, port);
 }
 
 /** The field that has led the request to this port. Undefined if the client has chosen the port itself. */
@@ -107,7 +125,7 @@ function silentPod(call: FailedCall, pod: Pod | undefined, subject: string, port
       object: pod,
       detail: 'it declares no port, so none is assumed',
       because: say`${subject} declares no port, so kubelab assumes that it listens on ${strong('no port')}`,
-      advice: safe(`If the real program listens on ${port}, declare that port in its container`),
+      advice: safe(`If the real program listens on ${shownPort(call, pod, port)}, declare that port in its container`),
     };
   return {
     blames: why?.verdict === 'broken' ? 'application' : 'unknown',
@@ -146,14 +164,15 @@ function serverElsewhere(call: FailedCall, port: number): Reason | undefined {
   const isAlone = author === 'application' && sender?.spec.containers.length === 1;
   if (fitting.length === 0 && !isAlone && request.listening?.length) return undefined;
   const name = service?.metadata.name;
+  const shown = shownAddress(call, port);
   return {
     type: 'localhost',
     station: 'port',
     blames: author,
     object: sender,
-    label: `${port} closed`,
+    label: `${shown} closed`,
     detail: `localhost is this pod${name ? `, not Service ${name}` : ' itself'}`,
-    because: say`in a pod, ${strong('localhost is the pod itself')}, and nothing there listens on ${port}`,
+    because: say`in a pod, ${strong('localhost is the pod itself')}, and nothing there listens on ${shown}`,
     fields: [
       citeAddress(call, 'host', request.asked || request.address),
       service && cite(service, ['metadata', 'name'], service.metadata.name),

@@ -22,7 +22,7 @@ export function redirectLoop(urls: readonly string[]): Reason {
 }
 
 /** The Gateway or the Service lacks the port to which a redirect has sent the visitor. `routeKind` is that of the route on the way. */
-export function redirectToClosedPort(url: string, port: number, routeKind: string | undefined): Reason {
+export function redirectToClosedPort(url: string, port: string, routeKind: string | undefined): Reason {
   const isGateway = routeKind === 'HTTPRoute';
   const owner = isGateway ? 'the Gateway has no listener on port' : 'nothing at that address serves port';
   return {
@@ -35,8 +35,20 @@ export function redirectToClosedPort(url: string, port: number, routeKind: strin
   };
 }
 
+/** A server behind a proxy builds its redirects from the Host header, which the proxy has replaced with the name of a Service. */
+export function redirectToClusterName(url: string): Reason {
+  return {
+    type: 'redirect-to-cluster-name',
+    station: 'route',
+    blames: 'application',
+    label: 'redirect to an internal name',
+    because: say`visitors are redirected to ${url}, but ${strong('that address only works inside the cluster')}`,
+    advice: safe("Redirect to a public address or a relative path, or let the proxy pass on the visitor's Host header"),
+  };
+}
+
 export function isOfRedirect({ type }: RequestCause): boolean {
-  return type === 'redirect-loop' || type === 'redirect-to-closed-port';
+  return type === 'redirect-loop' || type === 'redirect-to-closed-port' || type === 'redirect-to-cluster-name';
 }
 
 /** A sound request can pass the same proxy a few times, each time with another host or path. */

@@ -5,7 +5,7 @@ import { listed } from '../../../base/text/phrases.ts';
 import { inCluster, safe } from '../../../base/text/repair-harm.ts';
 import type { WalkEnd } from '../../../components/network/walk-words.ts';
 import { say, strong } from '../../request-flow/wording.ts';
-import { context, cite, citeAddress, citePort, kindAndName, observed } from './citations.ts';
+import { context, cite, citeAddress, citePort, kindAndName, observed, shownAddress } from './citations.ts';
 import { withoutEndpoint } from './endpoints.ts';
 import { CHECK_PROXY } from '../wording/shared.ts';
 import { type FailedCall, lacksKubeProxy, selectedPods, sendTo } from './failed-call.ts';
@@ -59,17 +59,18 @@ function missingPort(call: FailedCall, service: Service, port: number): Reason {
   const confused = ports.find(({ targetPort, nodePort }) => targetPort === port || nodePort === port);
   const meant = confused ?? (ports.length === 1 ? ports[0] : undefined);
   const numbers = listed(ports.map((each) => String(each.port))) || 'none';
-  const hint = confused ? `; ${port} is its ${confused.nodePort === port ? 'nodePort' : 'targetPort'}` : '';
+  const shown = shownAddress(call, port);
+  const hint = confused ? `; ${shown} is its ${confused.nodePort === port ? 'nodePort' : 'targetPort'}` : '';
   return {
     type: 'missing-service-port',
     station: call.request.loss?.type === 'noListener' ? 'entry' : 'service',
     blames: call.author,
     object: service,
-    label: `no port ${port}`,
+    label: `no port ${shown}`,
     detail: `the Service has port ${numbers}${hint}`,
-    because: say`${kindAndName(service)} has no port ${strong(String(port))}. It has ${strong(numbers)}`,
+    because: say`${kindAndName(service)} has no port ${strong(shown)}. It has ${strong(numbers)}`,
     fields: [citeAddress(call, 'port', port), meant ? citePort(service, meant, 'port') : cite(service, ['spec', 'ports'], numbers)],
-    advice: safe(`Call ${meant ? `port ${meant.port}` : 'a port that it has'}, or add ${port} to the Service`),
+    advice: safe(`Call ${meant ? `port ${meant.port}` : 'a port that it has'}, or add ${shown} to the Service`),
     alternative: meant && sendTo(call, `Send to port ${meant.port}`, service, meant.port),
   };
 }

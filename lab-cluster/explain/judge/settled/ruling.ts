@@ -4,7 +4,7 @@ import type { Application } from '../../../manifests/application/application.ts'
 import { sharedCauseKey } from '../../../manifests/application/cause-key.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import { chainOf } from '../cause.ts';
+import { chainOf, disagreementIn } from '../cause.ts';
 import { mistakeBehind } from '../named-mistake.ts';
 import { hasFinding, type Why, isMakingProgress } from '../why-types.ts';
 import { isDown } from './workload-state.ts';
@@ -42,6 +42,7 @@ const ABSENCE = /^(?:missing-(?!key)|selector-matches-nothing|stateful-set-servi
 
 export function rulingOn(object: KubeObject, why: Why, live: Application, files?: InstalledFiles): Ruling {
   const { cause, standing } = why;
+  if (disagreementIn(cause) !== undefined) return { state: 'uncertain', mistake: mistakeBehind(why, live) };
   if (!isTroubled(object, why)) {
     const hasRecovered = hasFinding(why) && standing === 'past' && cause?.container !== undefined;
     return hasRecovered ? { state: 'recovered', mistake: mistakeBehind(why, live) } : { state: 'well' };

@@ -12,7 +12,7 @@ import { podVersions } from '../../view-model/pod-version.ts';
 import { workloadCounts } from '../../view-model/workload-counts.ts';
 import type { ChosenAdvice } from '../advice/choose-advice.ts';
 import { backgroundOf, recreationNote } from '../background.ts';
-import { mistakeIdentityOf } from '../cause.ts';
+import { disagreementIn, mistakeIdentityOf } from '../cause.ts';
 import type { Clear, Conclusion, Excused, Problem } from '../causes/find-cause.ts';
 import { type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { ownedBy } from '../owned-pods.ts';
@@ -51,7 +51,14 @@ export function answerAfterBug(object: KubeObject, error: unknown): Why {
 
 function wordingOf(conclusion: Conclusion, source: WhySource): Wording {
   if (conclusion.type === 'clear') return clearWording(conclusion, source);
-  return conclusion.type === 'problem' ? problemWording(conclusion, source) : findingWording(conclusion, [], source);
+  return conclusion.type === 'problem' ? problemWording(conclusion, source) : excusedWording(conclusion, source);
+}
+
+/** An object whose lines disagree doesn't work here, so no list may call it "assumed to work". */
+function excusedWording(conclusion: Excused, source: WhySource): Wording {
+  const wording = findingWording(conclusion, [], source);
+  if (disagreementIn(conclusion.cause) === undefined) return wording;
+  return { ...wording, because: wordsOf(conclusion.finding).because, hasRisk: true };
 }
 
 function clearWording(conclusion: Clear, source: WhySource): Wording {

@@ -1,4 +1,5 @@
 // The words for the assumptions that only the running cluster shows.
+import { DESCRIBE_IMAGE } from '../../../manifests/application/assumptions/known-image.ts';
 import { defineAssumptions } from '../../../manifests/application/assumptions/wording/define.ts';
 import { type Diagnosed, wordsOf } from '../diagnosis.ts';
 import { inNamespace, quoted } from '../words.ts';
@@ -19,6 +20,14 @@ export const runAssumptions = defineAssumptions({
   }),
   componentSettings: ({ program, names }: { program: string; names: readonly string[] }) => ({
     text: `${program} has settings that kubelab does not simulate: ${names.join(', ')}`,
+  }),
+  otherTag: ({ image }: { image: string | undefined }) => ({
+    text: `kubelab knows only other tags of ${image}, and assumes that this one behaves like them`,
+    next: DESCRIBE_IMAGE,
+  }),
+  madeUpAnswer: ({ service }: { service: string }) => ({
+    text: `kubelab doesn't run the program behind Service ${service}, and has made up its answers`,
+    next: DESCRIBE_IMAGE,
   }),
   hitLimit: ({ container, line }: { container: string; line: string }) => ({
     text: `container ${container} hit a limit of the simulation: ${quoted(line)}`,

@@ -67,6 +67,10 @@ export const fileCauses = defineCauses({
       next: safe(`Mount an emptyDir at ${folder}`),
     };
   },
+  full: ({ mount, volume }: Mounted) => ({
+    because: `volume ${volume.name} at ${mount.mountPath} is full`,
+    next: safe(`Write less to it, or make it larger. In the container, df ${mount.mountPath} shows its size, and any limit of kubelab`),
+  }),
   mountedAsFolder: ({ mount, volume }: Mounted) => ({
     because: `volume ${volume.name} is mounted at ${mount.mountPath} as a folder`,
     next: safe('Name the file in subPath'),
@@ -75,19 +79,19 @@ export const fileCauses = defineCauses({
     because: `volume ${volume.name} has no file ${mount.subPath}, so subPath mounts an empty folder; it has ${listed(files) || 'none'}`,
     next: safe('Correct subPath'),
   }),
-  notInImageVolume: ({ mounted: { volume }, name }: { mounted: Mounted; name: string }) => ({
-    because: `the image ${volume.image?.reference} in volume ${volume.name} has no ${name}, as far as kubelab knows its files`,
+  notInImageVolume: ({ mounted: { volume }, file }: { mounted: Mounted; file: string }) => ({
+    because: `the image ${volume.image?.reference} in volume ${volume.name} has no ${file}, as far as kubelab knows its files`,
     next: safe('Check the path. The volume shows the image from its root folder, unless subPath names another one'),
   }),
-  notInVolume({ mounted: { mount, volume }, name, files }: { mounted: Mounted; name: string; files: readonly string[] | undefined }) {
+  notInVolume({ mounted: { mount, volume }, file, files }: { mounted: Mounted; file: string; files: readonly string[] | undefined }) {
     const covers = `volume ${volume.name} is mounted over ${mount.mountPath}`;
     if (files !== undefined)
       return {
         because: `${covers}, and has ${files.length === 0 ? 'no files' : `only ${listed(files)}`}`,
-        next: safe(`Mount single files with subPath, or add ${name}`),
+        next: safe(`Mount single files with subPath, or add ${file}`),
       };
     const harm = volume.emptyDir === undefined ? 'hides-data' : 'none';
-    return { because: `${covers}, and has no ${name}`, next: harmful(harm, 'Mount the volume at another path, or create the file first') };
+    return { because: `${covers}, and has no ${file}`, next: harmful(harm, 'Mount the volume at another path, or create the file first') };
   },
   faultyLine(place: FileLine) {
     const because = `the program fails at ${placeText(place)}`;

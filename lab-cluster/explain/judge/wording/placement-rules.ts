@@ -138,7 +138,12 @@ function blockerName({ pod, blocker }: Conflict): string {
 }
 
 export type RoomRepair = { readonly workload: KubeObject } & (
-  | { readonly type: 'lower-requests'; readonly container: string; readonly amounts: MilliResources; readonly stuck: readonly Pod[] }
+  | {
+      readonly type: 'lower-requests' | 'correct-unit';
+      readonly container: string;
+      readonly amounts: MilliResources;
+      readonly stuck: readonly Pod[];
+    }
   | { readonly type: 'stop-first' }
 );
 
@@ -168,14 +173,18 @@ function adviceFor(repair: RoomRepair): Advice {
   if (repair.type === 'stop-first') return stopFirst(workload);
   const { container, stuck } = repair;
   const amounts = Object.entries(repair.amounts);
-  const total = listed(amounts.map(([resource, milli]) => amountText(resource, milli)));
-  const text = `Request at most ${total} for container ${container}`;
+  const isUnit = repair.type === 'correct-unit';
+  const total = listed(amounts.map(([resource, milli]) => (isUnit ? spellMilli(resource, milli) : amountText(resource, milli))));
+  const text = isUnit
+    ? `A number without a unit means whole CPUs. Request ${total} for container ${container}`
+    : `Request at most ${total} for container ${container}`;
   if (workload.kind === 'Pod') return safe(text);
   const target = remedyTarget(`${workload.kind.toLowerCase()}s`, workload.metadata);
   const requests = Object.fromEntries(amounts.map(([resource, milli]) => [resource, spellMilli(resource, milli)]));
   const deletions = stuck.map(({ metadata }) => ({ do: 'delete', target: remedyTarget('pods', metadata) }) as const);
   const edit = remedy(`Request ${total}`, { do: 'set-requests', target, container, requests }, ...deletions);
-  return { ...safe(`${text}, so that every pod has room during the rollout`, edit.steps.map(stepCommand).join(' && ')), remedy: edit };
+  const purpose = isUnit ? '' : ', so that every pod has room during the rollout';
+  return { ...safe(text + purpose, edit.steps.map(stepCommand).join(' && ')), remedy: edit };
 }
 
 function amountText(resource: string, milli: number): string {

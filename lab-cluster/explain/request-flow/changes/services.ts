@@ -56,9 +56,10 @@ function entranceText({ spec, status }: Service): string {
     (spec.ports ?? []).flatMap(({ nodePort }) => (nodePort ? [String(nodePort)] : [])),
     3,
   );
+  const hasSeveral = (spec.ports ?? []).filter(({ nodePort }) => nodePort).length > 1;
   const [outer] = spec.type === 'LoadBalancer' ? (status.loadBalancer.ingress ?? []) : [];
-  if (outer === undefined) return ports && `port ${ports} on every node`;
-  return `the external address ${outer.ip ?? outer.hostname} from a load balancer${ports && `, and node port ${ports}`}`;
+  if (outer === undefined) return ports && `${hasSeveral ? 'ports' : 'port'} ${ports} on every node`;
+  return `the external address ${outer.ip ?? outer.hostname} from a load balancer${ports && `, and ${hasSeveral ? 'node ports' : 'node port'} ${ports}`}`;
 }
 
 function endpoints(comparison: Comparison): readonly Change[] {

@@ -35,7 +35,6 @@ export function verdictStep(journey: Journey, path: RequestPath, { client, times
   const isUnenforced = path.calls.some(({ egress, ingress }) => (egress ?? ingress)?.result === 'not enforced');
   const doubted = path.calls.filter((each) => each.assumedFrom !== undefined && hasFailed(each.answer)).map(({ name }) => name);
   const caveats = [
-    client.hasFalseReply && 'The simulated ping still prints replies. A real one gets none.',
     bypassesPolicy(facts) && 'A NetworkPolicy never blocks the pod’s own node, so other clients may be dropped.',
     client.detour && DETOURS[client.detour],
     !isFailed && doubted.length > 0 && `The real program may fail, because it cannot reach ${listed(doubted, 2)}.`,

@@ -22,7 +22,6 @@ export function clientOf(client: RecordedClient, call: CallFacts): RequestClient
     pod: sender && pathPod(source, sender),
     node: from.kind === 'node' ? from.node : sender?.spec.nodeName,
     exitCode: commandEnd(client, call)?.exitCode,
-    ...(client.hasFalseReply && { hasFalseReply: true }),
   };
 }
 

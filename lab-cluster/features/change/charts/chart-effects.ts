@@ -18,9 +18,13 @@ import { chartsOf } from './completed.ts';
 export function withChartNotes(report: EnvironmentReport, pairs: readonly ApplicationPair[], request: ChangeRequest): EnvironmentReport {
   const changed = pairs.filter(({ isChanged }) => isChanged);
   const notes = changed.flatMap(({ chartNotes }) => chartNotes ?? []);
+  // If the run had to make up a value, it has already asked for it.
+  const warnings = changed
+    .flatMap((pair) => valueWarnings(pair, request))
+    .filter((warning) => !report.effects.some(({ reason }) => reason === warning.reason));
   return {
     ...report,
-    effects: worstFirst([...report.effects, ...changed.flatMap((pair) => valueWarnings(pair, request))]),
+    effects: worstFirst([...report.effects, ...warnings]),
     assumptions: [...new Set([...notes.flatMap(({ assumptions }) => assumptions), ...report.assumptions])],
     shared: [...report.shared, ...notes.flatMap(({ shared }) => shared)],
   };
@@ -43,6 +47,7 @@ function valueWarnings(
     ...{ kind: 'may-fail', reason, fields: [], others: [], text, advice },
     place: { file: showPath(at.path, 'next'), line: lineAt(fileText(part.files, at), at.start), side: 'next' },
     fails: false,
+    isQuestion: false,
     isAccepted: ['may-fail', reason].some((name) => isIgnored(name, undefined, accepted)),
   });
   const gaps = both((side) => (charts[side].leftOut ?? []).filter(({ type }) => type === 'value'));

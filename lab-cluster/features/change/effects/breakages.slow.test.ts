@@ -219,7 +219,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
   ],
   ['a program without a volume is replaced', app({ image: NEWER })],
   ['MongoDB skips a major version', storing({ image: 'percona/percona-server-mongodb:«5.0|7.0»' }), 'may-fail data-version api'],
-  ['a second replica needs the disk', storing({ spec: `${RECREATE}, replicas: «1|2»` }), 'may-fail disk-shared-by-replicas api'],
+  ['a second replica needs the disk', storing({ spec: `${RECREATE}, replicas: «1|2»` }), '!fails-now broken api'],
   [
     'a rolling update gets another disk',
     claim('b') + storing({ spec: '', source: CLAIM.replace('data', '«data|b»') }),
@@ -257,7 +257,7 @@ const CASES: readonly (readonly [string, string, ...string[]])[] = [
     `${memory('1Gi')}«|${manifest('v1 LimitRange', 'a', 'spec: {limits: [{type: Container, max: {memory: 512Mi}}]}')}»`,
     '!fails-at-restart limit-range-violated api',
   ],
-  ['the memory limit of an unknown program falls', memory('«1Gi|256Mi»')],
+  ['the memory limit of an unknown program falls', memory('«1Gi|256Mi»'), 'may-fail memory-limit-too-small api'],
   ['the heap outgrows the limit', memory('1Gi', 'env: [{name: JAVA_OPTS, value: -Xmx«512m|2g»}]'), 'may-fail memory-limit-too-small api'],
   ['an anti-affinity blocks the surge', app({ spec: 'replicas: 3', pod: `«|${APART}»` }), 'may-fail no-room-for-update api'],
   ['a second DaemonSet takes another host port', `${agent('api')}«|${agent('other', '9200')}»`],
@@ -434,9 +434,10 @@ test('passes a rejection that depends on the cluster only once the user accepts 
   const [old, next] = sidesOf(
     claims + job + manifest('v1 Secret', 'c', 'type: «kubernetes.io/basic-auth|Opaque»') + app().replace('containers', '«pods|container»'),
   );
-  const { outcome, environments } = await triedChange({ 'all.yaml': old }, { 'all.yaml': next }, { accepted: ['may-fail:known'] });
+  const { outcome, effects } = await triedChange({ 'all.yaml': old }, { 'all.yaml': next }, { accepted: ['may-fail:known'] });
   expect(outcome).toBe('not-judged');
-  expect(new Set(environments[0]?.notJudged[0]?.objects.map(({ name }) => name))).toEqual(new Set(['a', 'b', 'c', 'api']));
+  const questions = effects.filter(({ isQuestion }) => isQuestion);
+  expect(new Set(questions.map(({ object }) => object?.name))).toEqual(new Set(['a', 'b', 'c', 'api']));
 });
 
 test('does not pass a DaemonSet whose host port is taken', async () => {

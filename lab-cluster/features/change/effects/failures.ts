@@ -1,86 +1,51 @@
-// Finds what the judge rules broken after the change or after a restart, and the hooks and waits that stop the tool.
+// Words a failure as the result of a change. It also finds the hooks and waits that stop the tool, and the objects that get lost.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-import { workloadOf } from '../../../manifests/application/workload.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { textsAt } from '../../../manifests/project/needs/survey.ts';
-import { type RootCause, rootCauses } from '../../../cluster/observe/root-causes.ts';
-import { causeKeyOf, type Ruled } from '../../../explain/judge/settled/ruling.ts';
+import { rootCauses } from '../../../cluster/observe/root-causes.ts';
+import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { adviceForFiles } from '../../../explain/judge/why-types.ts';
-import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
 import { hooksOf } from '../../try/order.ts';
-import { followsFromChange, hadTrouble, isFailing } from '../watch/comparison.ts';
-import { mayMakeObjects } from '../watch/custom-kinds.ts';
-import { editedFields, isAltered } from '../watch/object-changes.ts';
+import { failsByOldRisk, isFailing } from '../watch/comparison.ts';
+import { editedFields } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { isDone } from '../../../explain/judge/settled/workload-state.ts';
-import { idOf, isWell, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
+import { idOf, judged, namesakeIn, type Snapshot } from '../watch/snapshot.ts';
 import { fieldsText, shortened, titlesOf, toolOf } from '../watch/words.ts';
 import { stopsUnit, withSkipped } from './writes/rejected.ts';
 import { type Advice, NO_ADVICE, reworded, safe } from '../../../base/text/repair-harm.ts';
 import { nameKey, objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { fieldsBelow } from '../../forecast/changed-fields.ts';
 
-/** Without their counterpart, requests fail. */
-const SERVING = ['Service', 'Ingress', 'HTTPRoute'];
-
-type Moment = 'now' | 'restart' | 'next run';
-
-const DELAYS: Readonly<Record<Moment, string>> = {
-  now: '',
-  restart: ' This shows only when its pods restart.',
-  'next run': ' This shows at its next run.',
-};
-
-export function newFailures(observed: Observed, restarted: Snapshot): readonly Finding[] {
-  const { before, after, changes } = observed;
-  const failsLater = ({ object, ruling }: Ruled): boolean => {
-    const later = restarted.rulings.get(idOf(object));
-    // A running container keeps the file of its subPath.
-    if (later && ruling.mistake?.name === 'sub-path-not-a-key' && !isAltered(changes.get(idOf(object)))) return true;
-    return later !== undefined && isFailing(later) && !isDone(later.object);
-  };
-  const now = newRoots(after, observed).filter(({ root }) => !failsLater(root));
-  const failed = new Set(now.map(({ root }) => idOf(root.object)));
-  const hasOwnCause = ({ object, ruling }: Ruled): boolean =>
-    ruling.mistake !== undefined || !objectsBehind(object, restarted.model).some((each) => failed.has(idOf(each)));
-  const later = newRoots(restarted, observed).filter(({ root }) => hasOwnCause(root));
-  // Such as a disk that blocks each update whose pod lands on another node.
-  const risks = rootCauses([...after.rulings.values()].filter(isFailing), after.model)
-    .filter(({ root }) => workloadOf(root.object) && isWell(before.rulings.get(idOf(root.object))) && hadTrouble(root, observed))
-    .map(({ root }) => failureOf(root, observed));
-  return [
-    ...lostObjects(observed),
-    ...stoppedUnits(observed),
-    ...now.map((each) => findingOf(each, each.root.object.kind === 'CronJob' ? 'next run' : 'now', after, observed)),
-    ...later.map((each) => findingOf(each, 'restart', restarted, observed)),
-    ...risks.map(
-      (each): Finding => ({ ...each, kind: 'may-fail', text: `${each.text} Both versions have this risk.`, timeUs: after.timeUs }),
-    ),
-  ];
+/** Such as a disk that blocks each update whose pod lands on another node. The first installation doesn't show it. */
+export function oldRisks(observed: Observed): readonly Finding[] {
+  const { after } = observed;
+  return rootCauses([...after.rulings.values()].filter(isFailing), after.model)
+    .filter(({ root }) => failsByOldRisk(root, observed))
+    .map(({ root }) => {
+      const failure = failureOf(root, observed);
+      return {
+        ...failure,
+        kind: 'may-fail',
+        text: `${failure.text} Both versions have this risk.`,
+        isQuestion: false,
+        timeUs: after.timeUs,
+      };
+    });
 }
 
-function findingOf({ root, affected }: RootCause<Ruled>, moment: Moment, { timeUs }: Snapshot, observed: Observed): Finding {
-  const failure = failureOf(root, observed);
-  const fails = isHarm(root, observed) && (moment === 'now' || followsFromChange(root, observed));
-  const others = affected.map(({ object }) => objectNameOf(object));
-  const alike = others.filter(({ kind }) => kind === root.object.kind);
-  const text = `${failure.text}${alike.length === 0 ? '' : ` This also affects ${titlesOf(alike)}.`}${DELAYS[moment]}`;
-  const harm = moment === 'now' ? 'fails-now' : 'fails-at-restart';
-  return { ...failure, kind: fails ? harm : 'may-fail', text, fails, others, subjects: [objectNameOf(root.object), ...others], timeUs };
+/** A run takes it that a part which it has left out may create a missing object. But these files have created it until now. */
+export function lostDependencies(observed: Observed, restarted: Snapshot): readonly Finding[] {
+  return [...restarted.rulings.values()]
+    .filter((each) => each.ruling.state === 'incomplete' && deletedTargetOf(each, observed) !== undefined)
+    .map((each) => {
+      const failure = failureOf(each, observed);
+      const text = `${failure.text} This shows only when its pods restart.`;
+      return { ...failure, kind: 'fails-at-restart', text, fails: true, timeUs: restarted.timeUs };
+    });
 }
 
-/** One for each new cause, with the other objects that fail because of it. */
-function newRoots({ rulings, model }: Snapshot, observed: Observed): readonly RootCause<Ruled>[] {
-  const troubled = [...rulings.values()].filter((each) => !isWell(each));
-  const roots = rootCauses(troubled, model).filter(({ root }) => isFailing(root) && !hadTrouble(root, observed));
-  return [...grouped(roots, ({ root }) => [`${root.object.kind === 'CronJob'} ${causeKeyOf(root)}`]).values()].flatMap((same) => {
-    const [root, ...affected] = same.flatMap((each) => [each.root, ...each.affected]);
-    return root === undefined ? [] : { root, affected };
-  });
-}
-
-function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
+export function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
   const { object, why } = ruled;
   const { mistake } = ruled.ruling;
   const at = mistake === undefined ? why.place : { object: objectNameOf(mistake.object), path: mistake.path };
@@ -90,7 +55,7 @@ function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
   // The mistake says it without the symptom.
   const brief =
     mistake !== undefined && why.short?.cause !== undefined ? `${titleOf(object)} ${why.short.state}: ${why.short.cause}` : full;
-  const text = deleted ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.` : shortened(observed.hide(brief));
+  const text = deleted ? `${titleOf(object)} needs ${titleOf(deleted)}, which this change deletes.` : shortened(brief);
   return {
     reason: mistake?.name ?? 'broken',
     object,
@@ -103,11 +68,11 @@ function failureOf(ruled: Ruled, observed: Observed): Omit<Finding, 'kind'> {
 }
 
 /** A repair that can do harm gives way to the previous value of the field, which is known to work. */
-function adviceOn({ why }: Ruled, at: Finding['at'], { changes, hide }: Observed): Advice {
+function adviceOn({ why }: Ruled, at: Finding['at'], { changes }: Observed): Advice {
   const { repair = NO_ADVICE } = why;
   const change = at && changes.get(nameKey(at.object));
   const edited = change === undefined ? [] : fieldsBelow(editedFields(change), ...(at?.path ?? []));
-  if (repair.harm === 'none' || edited.length === 0) return reworded(repair, hide(adviceForFiles(why)));
+  if (repair.harm === 'none' || edited.length === 0) return reworded(repair, adviceForFiles(why));
   return safe(`Leave ${fieldsText(change?.next, edited)} as before`);
 }
 
@@ -152,15 +117,7 @@ function deletedTargetOf({ ruling: { mistake } }: Ruled, { before, after, change
     : undefined;
 }
 
-/** What an object lacks may come from elsewhere, unless it came from these files until now. */
-function isHarm({ object, ruling }: Ruled, { before, changes }: Observed): boolean {
-  if (ruling.state === 'broken') return true;
-  if ([...changes.values()].some(({ previous, next }) => previous === undefined && next !== undefined && mayMakeObjects(next)))
-    return false;
-  return workloadOf(object) !== undefined || (SERVING.includes(object.kind) && isWell(before.rulings.get(idOf(object))));
-}
-
-function stoppedUnits(observed: Observed): readonly Finding[] {
+export function stoppedUnits(observed: Observed): readonly Finding[] {
   const { cluster, next, steps } = observed;
   return steps.flatMap((step) => {
     if (!stopsUnit(step) || !('after' in step)) return [];
@@ -175,7 +132,7 @@ function stoppedUnits(observed: Observed): readonly Finding[] {
 }
 
 /** They are still in the files, and went with their Namespace, their definition or their former owner. */
-function lostObjects({ changes, after }: Observed): readonly Finding[] {
+export function lostObjects({ changes, after }: Observed): readonly Finding[] {
   const lost = [...changes.values()].filter(
     (each) => each.next && each.before && !each.after && each.name.kind !== 'Job' && hooksOf(each.next) === undefined,
   );

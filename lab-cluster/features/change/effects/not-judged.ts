@@ -3,24 +3,21 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
 import { isNamed } from '../../../manifests/project/release.ts';
-import { rootCauses } from '../../../cluster/observe/root-causes.ts';
-import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
+import { objectNameOf } from '../../../manifests/application/object-names.ts';
 import { hooksOf } from '../../try/order.ts';
-import { followsFromChange } from '../watch/comparison.ts';
 import { hasActingOperator } from '../watch/custom-kinds.ts';
 import { editedFields, isAltered, type ObjectChange } from '../watch/object-changes.ts';
 import type { Finding, Observed } from '../watch/observed.ts';
-import { idOf, isWell, type Snapshot } from '../watch/snapshot.ts';
 import { titlesOf, toolOf } from '../watch/words.ts';
 
-export function unjudgedChanges(observed: Observed, restarted: Snapshot): readonly Finding[] {
+export function unjudgedChanges(observed: Observed): readonly Finding[] {
   const groups = grouped(observed.changes, ([, change]) => [obstacleTo(change, observed) ?? []].flat());
   const ofObjects = [...groups].map(([obstacle, same]): Finding => {
     const [object, ...others] = same.map(([, { after, before, next, previous }]) => (after ?? before ?? next ?? previous) as KubeObject);
     const text = `What follows from the change to ${titlesOf(same.map(([, { name }]) => name))} is unknown: ${obstacle}.`;
     return { kind: 'not-judged', reason: 'outside-simulation', object, others: others.map(objectNameOf), text };
   });
-  return [...ofObjects, ...unnamedManifests(observed), ...uncertainObjects(observed), ...uncertainRestarts(observed, restarted)];
+  return [...ofObjects, ...unnamedManifests(observed)];
 }
 
 /** `changes` has only the objects with a name. */
@@ -52,28 +49,4 @@ function obstacleTo(change: ObjectChange, { before, after }: Observed): string |
   if (object === undefined || !hasActingOperator(object)) return undefined;
   const isOnlyStored = (change.after ? after : before).model.assumptionsOf(object).some(({ name }) => name === 'only-stored');
   return isAltered(change) && isOnlyStored ? 'kubelab does not run the operator' : undefined;
-}
-
-/** The simulation may be at fault for their failure. */
-function uncertainObjects({ before, after, changes, hide }: Observed): readonly Finding[] {
-  const troubled = [...after.rulings.values()].filter((each) => !isWell(each));
-  return rootCauses(troubled, after.model).flatMap(({ root: { object, why, ruling } }): readonly Finding[] => {
-    const change = changes.get(idOf(object));
-    if (change?.step?.type === 'not applied') return [];
-    if (ruling.state !== 'uncertain' && ruling.state !== 'unfinished') return [];
-    if (!isWell(before.rulings.get(idOf(object))) && change !== undefined && !altersBehaviour(change)) return [];
-    const text = why.short
-      ? `${hide(why.short.text)} A real cluster may differ.`
-      : `${titleOf(object)} had not finished when the simulation ended.`;
-    return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
-  });
-}
-
-function uncertainRestarts(observed: Observed, restarted: Snapshot): readonly Finding[] {
-  return [...restarted.rulings].flatMap(([id, each]): readonly Finding[] => {
-    const { object, why, ruling } = each;
-    if (ruling.state !== 'uncertain' || !isWell(observed.after.rulings.get(id)) || !followsFromChange(each, observed)) return [];
-    const text = `After a restart, ${observed.hide(why.short?.text ?? why.text)} A real cluster may differ.`;
-    return [{ kind: 'not-judged', reason: 'outside-simulation', object, text }];
-  });
 }

@@ -11,7 +11,7 @@ import type { Finding, Observed } from '../watch/observed.ts';
 import { idOf, isWell, namesakeIn } from '../watch/snapshot.ts';
 import { stopsUnit } from './writes/rejected.ts';
 
-export function repairs({ before, after, previous, next, changes, steps, hide }: Observed): readonly Finding[] {
+export function repairs({ before, after, previous, next, changes, steps }: Observed): readonly Finding[] {
   const repaired = (object: Finding['object'], reason: Reason, text: string): Finding => {
     const fields = (object && changes.get(idOf(object))?.fields) ?? [];
     return { kind: 'repaired', reason, object, fields, text, timeUs: after.timeUs };
@@ -30,7 +30,7 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
     ...repaired(
       namesakeIn(after, object),
       ruling.mistake?.name ?? 'broken',
-      `${titleOf(object)} no longer has this problem: ${hide(why.short?.because ?? why.because)}.`,
+      `${titleOf(object)} no longer has this problem: ${why.short?.because ?? why.because}.`,
     ),
     others: affected.map((each) => objectNameOf(each.object)),
   }));
@@ -50,7 +50,7 @@ export function repairs({ before, after, previous, next, changes, steps, hide }:
       .mistakesOf(old)
       .filter((mistake) => !remaining.some((each) => each.name === mistake.name) && !isStillOpen(mistake) && !stillResets(mistake));
     return [...new Map(own.map((each) => [each.name, each])).values()].map(({ name, because }) =>
-      repaired(object, name, `${titleOf(object)} no longer has this problem: ${hide(because)}.`),
+      repaired(object, name, `${titleOf(object)} no longer has this problem: ${because}.`),
     );
   });
   return [...working, ...gone];

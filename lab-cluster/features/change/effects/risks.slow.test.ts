@@ -95,7 +95,7 @@ const CASES: readonly (readonly [string, readonly [Files, Files], ...string[]])[
   ['a Role gets all verbs', edit(helm, READER, 'get, list', '"*"')],
   ['another user gets old files', edit(helm, storing('web:1'), '1000', '2000'), 'may-fail user-changed web'],
   ['a newer PostGIS gets old files', edit(helm, storing('postgis:16-3.4'), ':16', ':17'), 'may-fail data-version web'],
-  ['a rolling update needs a disk twice', edit(helm, storing('web:1', ''), 'web:1', 'web:2'), 'may-fail disk-blocks-update web'],
+  ['a rolling update needs a disk twice', edit(helm, storing('web:1', ''), 'web:1', 'web:2'), 'may-fail broken web'],
   ['a workload without pods loses its ConfigMap', removal(helm, SETTINGS, dormant('')), 'may-fail reference-lost web'],
   ['a workload without pods loses an optional ConfigMap', removal(helm, SETTINGS, dormant('optional: true'))],
   [

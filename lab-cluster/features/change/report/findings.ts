@@ -1,6 +1,6 @@
 // The effects of a change as findings for CI. GitHub shows only ten annotations of each level, so the worst come first.
 import { effectTitles } from '../change-types.ts';
-import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
+import { acceptingHint, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
 
 interface Finding {
   readonly severity: 'error' | 'warning' | 'information';
@@ -11,7 +11,7 @@ interface Finding {
   readonly line?: number;
 }
 
-const SEVERITIES = { fails: 'error', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
+const SEVERITIES = { fails: 'error', question: 'warning', risky: 'warning', accepted: 'information', harmless: 'information' } as const;
 
 export function changeFindings(report: Comparison): readonly Finding[] {
   const { groups, notJudged } = summaryOf(report);
@@ -26,8 +26,8 @@ export function changeFindings(report: Comparison): readonly Finding[] {
     ...groups.flatMap(({ kind, effects }) =>
       effects.flatMap((effect) => {
         const { advice, isAccepted } = effect.item;
-        const flag = acceptingFlag(effect.item);
-        const more = `${advice.text && ` ${advice.text}.`}${flag === undefined ? '' : ` If you intend this: ${flag}`}`;
+        const hint = acceptingHint(effect.item);
+        const more = `${advice.text && ` ${advice.text}.`}${hint === undefined ? '' : ` ${hint.lead} ${hint.flag}`}`;
         const facts = { severity: SEVERITIES[levelOf(effect.item)], rule: kind, meaning: `${effectTitles[kind]}.` };
         return placed(effect, facts, isAccepted ? ' This is accepted.' : more);
       }),

@@ -5,7 +5,7 @@ const MAX_CHARACTERS = 1000;
 /** A phrase in backticks or a word, with the punctuation around it. */
 const WORD = /(?<=^| )([(\u201c"]?)(?:`([^`]+)`|(\S+?))([.,;:)\u201d"]{0,3})(?= |$)/g;
 /** Not `GH-1` or `JIRA-1`, and not the hash of a commit. */
-const PLAIN = /^(?!.*[\da-f]{7}|www$)(?:[a-z\d]+(?:-[a-z]+)*(?:['’]s)?|\d+\.\d+)$/i;
+const PLAIN = /^(?!.*[\da-f]{7}|www$)(?:[a-z\d]+(?:-[a-z]+)*(?:['’][st])?|\d+\.\d+)$/i;
 
 /** One line, which must follow other text. Every word that could mean something to the service becomes code. */
 export function markdownText(text: string): string {

@@ -1,5 +1,5 @@
 // Tests that the comment for a pull request fits, and that the user's text stays text in it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
 import { printable } from '../../../base/text/printable.ts';
@@ -36,7 +36,7 @@ test('begins with the hidden marker, and lists the worst first', async () => {
   await expect(`${changeMarkdown(THREE_ENVIRONMENTS)}\n`).toMatchFileSnapshot(`${import.meta.dirname}/testdata/comment.txt`);
 });
 
-test('no text becomes HTML, a link, a mention, a reference or a quick action', () => {
+test('no text becomes HTML, a link, a mention, a reference or a quick action', async () => {
   const commentsOf = (text: string): string => `${changeMarkdown(quoting(text, 2, ['data-deleted']))}\n\n${errorMarkdown([text])}`;
   const tags = outsideCode(commentsOf('word')).match(/<.*?>/g);
   const staysText = (text: string): void => {
@@ -46,19 +46,19 @@ test('no text becomes HTML, a link, a mention, a reference or a quick action', (
     expect(html.replaceAll(/<.*?>|&quot;/g, ' ')).not.toMatch(/[@#!~%&$/[\]{}|`\\]|:\w+:|\w-\d|[\da-f]{7}|www\./);
     expect(markdown).not.toMatch(/^\s*\//m);
   };
-  fc.assert(fc.property(texts, staysText), { seed: 1, numRuns: 200 });
+  await fc.assert(fc.property(texts, staysText), { seed: 1, numRuns: 200 });
 });
 
-test('every character of a text is shown', () => {
+test('every character of a text is shown', async () => {
   const visible = (text: string): string => printable(text.replaceAll(/[\s`…]/g, ''));
   const isKept = (text: string): void => {
     const tokens = parser.parseInline(markdownText(text), {})[0]?.children ?? [];
     expect(visible(tokens.map(({ content }) => content).join(''))).toBe(visible(text));
   };
-  fc.assert(fc.property(texts, isKept), { seed: 1, numRuns: 300 });
+  await fc.assert(fc.property(texts, isKept), { seed: 1, numRuns: 300 });
 });
 
-test('stays under 65,536 characters, whatever the input', () => {
+test('stays under 65,536 characters, whatever the input', async () => {
   const fits = (text: string, repeats: number, count: number): void => {
     const long = text.repeat(repeats);
     for (const markdown of [changeMarkdown(quoting(long, count)), errorMarkdown(Array.from({ length: count * 9 }, () => long))])
@@ -69,7 +69,7 @@ test('stays under 65,536 characters, whatever the input', () => {
     ['` ', 500, 9],
     ['😀', 500, 9],
   ];
-  fc.assert(fc.property(texts, fc.nat(100), fc.nat(20), fits), { seed: 1, numRuns: 10, examples });
+  await fc.assert(fc.property(texts, fc.nat(100), fc.nat(20), fits), { seed: 1, numRuns: 10, examples });
   const cut = changeMarkdown(crowded(300));
   expect(cut.length).toBeLessThan(65_536);
   expect(cut).toMatch(/Data deleted[^]*… and 292 more[^]*Repaired[^]*remote chart redis[^]*Compared with main/);

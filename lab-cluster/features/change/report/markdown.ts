@@ -3,15 +3,15 @@ import { listed } from '../../../base/text/phrases.ts';
 import { utf8ByteText } from '../../../base/text/utf8.ts';
 import { type ChangeEffect, type EffectKind, effectTitles } from '../change-types.ts';
 import { markdownCode, markdownText } from './markdown-text.ts';
-import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
+import { acceptingHint, type Comparison, type Folded, levelOf, placeText, summaryOf } from './summary.ts';
 
 /** A workflow finds its earlier comment by this first line. */
 const MARKER = '<!-- kubelab-change -->';
 /** GitHub takes 65,536 characters. The rest is for the headings, the counts, and a few lines that a workflow may add. */
 const MAX_ITEM_BYTES = 58_000;
 const MAX_OPEN_ITEMS = 8;
-const VERDICT_SIGNS = { failed: '❌', 'not-judged': '❔', risky: '⚠️', unproven: '❕', harmless: '✅' };
-const LEVEL_SIGNS = { fails: '❌', accepted: '☑️ Accepted:', risky: '⚠️', harmless: '✏️' };
+const VERDICT_SIGNS = { Broken: '❌', 'Open questions': '❓', 'The wiring holds': '✅', 'It runs': '✅' };
+const LEVEL_SIGNS = { fails: '❌', question: '❓', accepted: '☑️ Accepted:', risky: '⚠️', harmless: '✏️' };
 const KIND_SIGNS: Partial<Record<EffectKind, string>> = { deleted: '➖', 'pods-replaced': '🔄', created: '➕', repaired: '✅' };
 
 interface Section {
@@ -22,19 +22,20 @@ interface Section {
 }
 
 export function changeMarkdown(report: Comparison): string {
-  const { groups, notJudged, assumed, compared, tools, shared, level, verdict, counts } = summaryOf(report);
+  const { groups, notJudged, assumed, compared, tools, shared, result, verdict, caveat, counts } = summaryOf(report);
   const ofEffects = groups.map(({ kind, effects }) => ({
     title: effectTitles[kind],
     isCollapsed: effects.length > MAX_OPEN_ITEMS && effects.every(({ item }) => levelOf(item) === 'harmless'),
     items: effects.map(effectItem),
   }));
-  const open = { title: 'Not judged', items: notJudged.map((each) => placedItem('❔', each)) };
-  const assumptions = { title: 'Assumed', isCollapsed: level !== 'unproven', items: assumed.map((text) => `- ≈ ${markdownText(text)}`) };
+  const open = { title: 'Not judged', items: notJudged.map((each) => placedItem('❓', each)) };
+  const assumptions = { title: 'Assumed', isCollapsed: true, items: assumed.map((text) => `- ≈ ${markdownText(text)}`) };
   const closing = { items: [compared, ...tools, ...shared].map(markdownText) };
   const shown = fitting([closing, ...ofEffects, open, assumptions]);
   return [
-    `${MARKER}\n### ${VERDICT_SIGNS[level]} kubelab: ${markdownText(verdict)}`,
+    `${MARKER}\n### ${VERDICT_SIGNS[result]} kubelab: ${markdownText(verdict)}`,
     ...(counts.length === 0 ? [] : [counts.join(' · ')]),
+    ...(caveat === '' ? [] : [markdownText(caveat)]),
     ...[...ofEffects, open, assumptions, closing].flatMap((section) => blocksOf(section, shown.get(section) ?? 0)),
   ].join('\n\n');
 }
@@ -71,12 +72,12 @@ function blocksOf({ title, isCollapsed, items }: Section, count: number): readon
 
 function effectItem(effect: Folded<ChangeEffect>): string {
   const { kind, advice } = effect.item;
-  const flag = acceptingFlag(effect.item);
+  const hint = acceptingHint(effect.item);
   const level = levelOf(effect.item);
   return [
     placedItem((level === 'harmless' ? KIND_SIGNS[kind] : undefined) ?? LEVEL_SIGNS[level], effect),
     ...(advice.text === '' || level === 'accepted' ? [] : [`→ ${markdownText(advice.text)}`]),
-    ...(flag === undefined ? [] : [`If you intend this: ${markdownCode(flag)}`]),
+    ...(hint === undefined ? [] : [`${hint.lead} ${markdownCode(hint.flag)}`]),
   ].join('<br>');
 }
 

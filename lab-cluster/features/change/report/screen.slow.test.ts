@@ -31,13 +31,15 @@ test.each([60, 80, 140])('fits one screen of %d columns, and keeps the worst eff
   expect(screenOf(long, columns).split('\n').length).toBeLessThan(20);
 });
 
-test.each([
-  [[], 'This change could not be judged'],
-  [['created'], 'A part of this change could not be judged'],
-  [['random-value'], 'There are effects to review, and'],
-] as const)('the verdict on a partly judged change follows its effects: %j', (kinds, verdict) => {
-  const report = comparisonOf({ effects: kinds.map((kind) => effectOf(kind, 'web')) });
-  expect(screenOf({ ...report, outcome: 'not-judged' }, 140)).toContain(verdict);
+test('a question has its two lines, and the flag that answers it', () => {
+  const otherPlace = { file: 'base/service.yaml', line: 3, side: 'next' } as const;
+  const screen = screenOf(comparisonOf({ effects: [effectOf('may-fail', 'web', { otherPlace })] }), 140);
+  expect(screen).toMatch(/\? base\/web.yaml:7 and base\/service.yaml:3\n.*\n +If you know that this works: --ignore may-fail:web/);
+  expect(screen).toContain('? Open questions: 1 may fail.');
+});
+
+test('a part that is not judged keeps a change from passing', () => {
+  expect(screenOf(crowded(1, ['created']), 140)).toContain('? Open questions: 1 created, 1 not judged.');
 });
 
 test('--all shows every effect', () => {

@@ -2,7 +2,7 @@
 import { wrappedRows } from '../../../base/text/wrapped-rows.ts';
 import { fitted, type ScreenLine, type ScreenOptions } from '../../try/screen.ts';
 import { type ChangeEffect, type EffectKind, effectTitles } from '../change-types.ts';
-import { acceptingFlag, type Comparison, type Folded, levelOf, placeText, type Summary, summaryOf } from './summary.ts';
+import { acceptingHint, type Comparison, type Folded, levelOf, placeText, type Summary, summaryOf } from './summary.ts';
 
 type Piece = ScreenLine['body'][number];
 
@@ -19,18 +19,23 @@ const MAX_ROWS_OF_A_LINE = 5;
 const MAX_TOOLS = 6;
 const BLANK: ScreenLine = { lead: [], body: [] };
 const INDENT = piece('    ');
-const LEVEL_SIGNS = { fails: sign('✗', 'bad'), accepted: sign('!', 'faint'), risky: sign('!', 'risky'), harmless: sign('~', 'actor') };
+const LEVEL_SIGNS = {
+  fails: sign('✗', 'bad'),
+  question: sign('?', 'risky'),
+  accepted: sign('!', 'faint'),
+  risky: sign('!', 'risky'),
+  harmless: sign('~', 'actor'),
+};
 const KIND_SIGNS: Partial<Record<EffectKind, Piece>> = {
   deleted: sign('-', 'risky'),
   created: sign('+', 'good'),
   repaired: sign('✓', 'good'),
 };
 const VERDICTS = {
-  failed: ['✗ ', 'bad'],
-  'not-judged': ['? ', 'risky'],
-  risky: ['! ', 'risky'],
-  unproven: ['≈ ', 'risky'],
-  harmless: ['✓ ', 'good'],
+  Broken: ['✗ ', 'bad'],
+  'Open questions': ['? ', 'risky'],
+  'The wiring holds': ['≈ ', 'actor'],
+  'It runs': ['✓ ', 'good'],
 } as const;
 
 export function changeScreen(report: Comparison, options: ScreenOptions): readonly ScreenLine[] {
@@ -53,7 +58,7 @@ export function changeScreen(report: Comparison, options: ScreenOptions): readon
     return fits;
   };
   const ranked = sections.toSorted((a, b) => a.rank - b.rank);
-  // The worst effect, and something that was not judged, are always there.
+  // The worst effect, a question of each kind, and something that was not judged are always there.
   for (const section of ranked) if (!showsAll && (section === ranked[0] || section.rank === 1)) counts.set(section, 1);
   for (const section of ranked) if (counts.get(section) === 0 && !grow(section)) break;
   for (const rank of new Set(ranked.map((each) => each.rank))) {
@@ -81,8 +86,8 @@ function clipped(line: ScreenLine, columns: number): ScreenLine {
   return { ...line, body: [...rows.slice(0, MAX_ROWS_OF_A_LINE).flatMap((row) => [...row, piece(' ')]), piece('…', 'faint')] };
 }
 
-function sectionsOf({ groups, notJudged, assumed, level }: Summary, options: ScreenOptions): readonly Section[] {
-  const ranks = { fails: 0, risky: 2, accepted: 3, harmless: 3 };
+function sectionsOf({ groups, notJudged, assumed, result }: Summary, options: ScreenOptions): readonly Section[] {
+  const ranks = { fails: 0, question: 1, risky: 2, accepted: 3, harmless: 3 };
   return [
     ...groups.map(({ kind, effects }) => ({
       title: effectTitles[kind],
@@ -102,7 +107,7 @@ function sectionsOf({ groups, notJudged, assumed, level }: Summary, options: Scr
     },
     {
       title: 'Assumed',
-      rank: level === 'unproven' ? 2 : 4,
+      rank: result === 'The wiring holds' ? 3 : 4,
       items: assumed.map((text) => ({ lines: [{ lead: [sign('≈', 'actor')], body: [piece(text)] }] })),
     },
   ];
@@ -113,12 +118,12 @@ function effectLines(effect: Folded<ChangeEffect>, options: ScreenOptions): read
   const level = levelOf(effect.item);
   const mark = (level === 'harmless' ? KIND_SIGNS[kind] : undefined) ?? LEVEL_SIGNS[level];
   if (level === 'accepted') return placedLines(mark, { ...effect, scope: `${effect.scope} [accepted]`.trim() }, 'faint', options);
-  const flag = acceptingFlag(effect.item);
-  const scope = flag === undefined && acceptWith !== undefined ? `${effect.scope}  [${acceptWith}]`.trim() : effect.scope;
+  const hint = acceptingHint(effect.item);
+  const scope = hint === undefined && acceptWith !== undefined ? `${effect.scope}  [${acceptWith}]`.trim() : effect.scope;
   return [
     ...placedLines(mark, { ...effect, scope }, level === 'harmless' ? 'faint' : 'strong', options),
     ...(advice.text === '' ? [] : [{ lead: [piece('    → ', 'good')], body: [piece(advice.text)] }]),
-    ...(flag === undefined ? [] : [{ lead: [INDENT], body: [piece(`If you intend this: ${flag}`, 'faint')] }]),
+    ...(hint === undefined ? [] : [{ lead: [INDENT], body: [piece(`${hint.lead} ${hint.flag}`, 'faint')] }]),
   ];
 }
 
@@ -155,10 +160,10 @@ function sectionLines({ title, items }: Section, count: number, columns: number)
 }
 
 function closingLines(
-  { tools, shared, level, verdict, counts, compared }: Summary,
+  { tools, shared, result, verdict, caveat, counts, compared }: Summary,
   { columns, showsAll }: ScreenOptions,
 ): readonly ScreenLine[] {
-  const [mark, tone] = VERDICTS[level];
+  const [mark, tone] = VERDICTS[result];
   // A row never ends between a number and its noun.
   const rows = [counts.length === 0 ? `${verdict}.` : `${verdict}:`];
   for (const [index, count] of counts.entries()) {
@@ -168,6 +173,7 @@ function closingLines(
   return [
     ...[...(showsAll ? tools : tools.slice(0, MAX_TOOLS)), ...shared].map((text) => ({ lead: [], body: [piece(text)] })),
     ...rows.map((row, index) => ({ lead: [piece(index === 0 ? mark : '  ', tone)], body: [piece(row, tone)] })),
+    ...(caveat === '' ? [] : [{ lead: [piece('  ')], body: [piece(caveat)] }]),
     { lead: [], body: [piece(compared, 'faint')] },
   ];
 }

@@ -2,7 +2,17 @@
 import { chosenRelease, releaseTitle } from '../../../api/shared/releases/choice.ts';
 import { counted, listed } from '../../../base/text/phrases.ts';
 import { grouped } from '../../../manifests/application/surroundings.ts';
-import { type ChangeEffect, type ChangeReport, type EffectKind, effectTitles, type NotJudged, type SideLine } from '../change-types.ts';
+import type { RunResult } from '../../runner/result/result.ts';
+import { resultOfChange, urgencyOf } from '../change-result.ts';
+import {
+  type ChangeEffect,
+  type ChangeReport,
+  type EffectKind,
+  effectTitles,
+  type NotJudged,
+  OFTEN_INTENDED,
+  type SideLine,
+} from '../change-types.ts';
 import { titlesOf } from '../watch/words.ts';
 import { type Baseline, baselineText } from './baseline.ts';
 
@@ -25,15 +35,23 @@ export interface Summary {
   readonly compared: string;
   /** A sentence for each tool. */
   readonly tools: readonly string[];
-  /** At most one sentence. */
+  /** Sentences about the mistakes and the questions that both versions have. */
   readonly shared: readonly string[];
-  readonly level: 'failed' | 'not-judged' | 'risky' | 'unproven' | 'harmless';
+  readonly result: RunResult['title'];
+  /** The result in the words of the headline, without an end. */
   readonly verdict: string;
+  /** A sentence that says what a pass doesn't prove, or ''. */
+  readonly caveat: string;
   /** Such as `2 created`. */
   readonly counts: readonly string[];
 }
 
-type Level = 'fails' | 'accepted' | 'risky' | 'harmless';
+interface Hint {
+  readonly lead: string;
+  readonly flag: string;
+}
+
+type Level = 'fails' | 'question' | 'accepted' | 'risky' | 'harmless';
 
 const SAME_SIDES = 'No object changes: both sides are your current commit. To judge that commit, use --from HEAD~1';
 const HARMLESS: ReadonlySet<EffectKind> = new Set(['deleted', 'pods-replaced', 'changed', 'created', 'repaired']);
@@ -46,15 +64,20 @@ const COUNTS: Partial<Record<EffectKind, (count: number) => string>> = {
   'pods-replaced': (count) => counted(count, 'rollout'),
 };
 
-export function levelOf({ fails, isAccepted, kind }: Omit<ChangeEffect, 'advice'>): Level {
-  return fails ? 'fails' : isAccepted ? 'accepted' : HARMLESS.has(kind) ? 'harmless' : 'risky';
+export function levelOf({ fails, isQuestion, isAccepted, kind }: Omit<ChangeEffect, 'advice'>): Level {
+  if (fails) return 'fails';
+  if (isQuestion) return 'question';
+  if (isAccepted) return 'accepted';
+  return HARMLESS.has(kind) ? 'harmless' : 'risky';
 }
 
-/** The flag that accepts an effect which users may well intend. */
-export function acceptingFlag({ kind, reason, acceptWith }: Omit<ChangeEffect, 'advice'>): string | undefined {
-  return acceptWith !== undefined && (reason === 'route-removed' || kind === 'data-deleted' || kind === 'unavailable')
-    ? `--ignore ${acceptWith}`
-    : undefined;
+/** The sentence with the flag that accepts an effect, if users may well intend it or know better. */
+export function acceptingHint({ kind, reason, isQuestion, acceptWith }: Omit<ChangeEffect, 'advice'>): Hint | undefined {
+  if (acceptWith === undefined) return undefined;
+  const flag = `--ignore ${acceptWith}`;
+  if (isQuestion) return { lead: 'If you know that this works:', flag };
+  const mayBeIntended = OFTEN_INTENDED.includes(reason) || kind === 'data-deleted' || kind === 'unavailable';
+  return mayBeIntended ? { lead: 'If you intend this:', flag } : undefined;
 }
 
 export function placeText({ file, line, side }: SideLine): string {
@@ -67,54 +90,35 @@ export function summaryOf(report: Comparison, most = 4): Summary {
   const effects = foldedEffects(report, most);
   const byKind = grouped(effects, ({ item }) => [item.kind]);
   const groups = (Object.keys(effectTitles) as EffectKind[]).flatMap((kind) => {
-    const same = byKind.get(kind)?.toSorted((a, b) => Number(b.item.fails) - Number(a.item.fails));
+    const same = byKind.get(kind)?.toSorted((a, b) => urgencyOf(b.item) - urgencyOf(a.item));
     return same === undefined ? [] : [{ kind, effects: same }];
   });
   const open = [...environments, { name: undefined, notJudged: report.notJudged }].flatMap(({ name, notJudged }) =>
     notJudged.map((item) => ({ item, key: item.text, environment: name })),
   );
   const notJudged = fold(open, environments.length, most);
-  const { level, verdict } = headlineOf(report);
   const counts = groups.map(({ kind, effects: { length } }) => COUNTS[kind]?.(length) ?? `${length} ${effectTitles[kind].toLowerCase()}`);
   return {
     groups,
     notJudged,
-    assumed: [...new Set([...report.notes, ...environments.flatMap(({ assumptions }) => assumptions)])],
+    assumed: [...new Set([...report.notes, ...environments.flatMap(({ assumptions }) => assumptions), ...untriedTexts(report)])],
     compared: comparedText(report),
     tools: toolTexts(report, most),
     shared: sharedTexts(report, most),
-    level,
-    verdict,
+    ...headlineOf(report),
     counts: notJudged.length === 0 ? counts : [...counts, `${notJudged.length} not judged`],
   };
 }
 
-/** Only a pass that lacks no evidence is `harmless`. */
-function headlineOf({ environments, outcome, from }: Comparison): Pick<Summary, 'level' | 'verdict'> {
-  const effects = environments.flatMap((each) => each.effects);
-  const notRun = environments.flatMap((each) => each.notRun);
-  const untried = environments.flatMap((each) => each.untriedRoutes);
-  const assumptions = new Set(environments.flatMap((each) => each.assumptions));
+function headlineOf(report: Comparison): Pick<Summary, 'result' | 'verdict' | 'caveat'> {
+  const { environments, from } = report;
+  const { title, caveat, outcome } = resultOfChange(report);
+  if (outcome !== 'passed') return { result: title, verdict: title, caveat };
+  if (from.type === 'revision' && from.isSame) return { result: title, verdict: SAME_SIDES, caveat };
+  if (environments.length === 0) return { result: title, verdict: 'No object changes', caveat };
   const shared = new Set(environments.flatMap((each) => each.shared));
-  const gaps = [
-    ...(notRun.length > 0 ? [`${titlesOf(notRun)} did not run here`] : []),
-    ...(notRun.length === 0 && shared.size > 0 && outcome === 'passed' ? [`both versions have ${counted(shared.size, 'mistake')}`] : []),
-    ...(untried.length > 0 && outcome !== 'failed' ? [`kubelab could not try all routes of ${titlesOf(untried)}`] : []),
-    ...(assumptions.size > 0 && outcome !== 'failed' ? [`the result rests on ${counted(assumptions.size, 'assumption')}`] : []),
-  ];
-  const headline = (level: Summary['level'], verdict: string): Pick<Summary, 'level' | 'verdict'> => ({
-    level,
-    verdict: gaps.length === 0 ? verdict : `${verdict} (${gaps.join('; ')})`,
-  });
-  const isRisky = effects.some((effect) => levelOf(effect) !== 'harmless');
-  if (outcome === 'failed') return headline(outcome, 'This change does harm');
-  if (outcome === 'not-judged' && effects.length === 0) return headline(outcome, 'This change could not be judged');
-  if (outcome === 'not-judged')
-    return headline(outcome, `${isRisky ? 'There are effects to review, and a' : 'A'} part of this change could not be judged`);
-  if (isRisky) return headline('risky', 'Passed, with effects to review');
-  if (gaps.length > 0) return headline('unproven', 'Passed, but not proven');
-  if (from.type === 'revision' && from.isSame) return headline('harmless', SAME_SIDES);
-  return headline('harmless', effects.length === 0 ? 'No object changes' : 'No harm found');
+  const exception = shared.size === 0 ? '' : `, apart from ${counted(shared.size, 'mistake')} that both versions have`;
+  return { result: title, verdict: title + exception, caveat };
 }
 
 interface Occurrence<Item> {
@@ -137,11 +141,16 @@ function foldedEffects({ environments }: Comparison, most: number): readonly Fol
   return fold(all, environments.length, most);
 }
 
-function fold<Item extends Pick<NotJudged, 'place'>>(all: readonly Occurrence<Item>[], total: number, most: number): Folded<Item>[] {
+function fold<Item extends Pick<ChangeEffect, 'place' | 'otherPlace'>>(
+  all: readonly Occurrence<Item>[],
+  total: number,
+  most: number,
+): Folded<Item>[] {
   return [...grouped(all, ({ key }) => [key]).values()].flatMap((same) => {
     const names = total < 2 ? [] : [...new Set(same.flatMap(({ environment }) => environment ?? []))];
     const where = names.length === total && total > 2 ? `all ${total} environments` : listed(names, most);
-    const places = new Map(same.flatMap(({ item: { place } }) => (place === undefined ? [] : [[placeText(place), place] as const])));
+    const lines = same.flatMap(({ item }) => [item.place ?? [], item.otherPlace ?? []].flat());
+    const places = new Map(lines.map((place) => [placeText(place), place]));
     return same.slice(0, 1).map(({ item, namespace }) => {
       const scope = [where, namespace ? `namespace ${namespace}` : ''].filter(Boolean).join(', ');
       return { item, places: [...places.values()], scope: scope && `in ${scope}` };
@@ -167,8 +176,21 @@ function toolTexts({ environments }: Comparison, most: number): readonly string[
 }
 
 function sharedTexts({ environments }: Comparison, most: number): readonly string[] {
-  const all = [...new Set(environments.flatMap(({ shared }) => shared))];
-  return all.length === 0
-    ? []
-    : [`Both versions have ${counted(all.length, 'mistake')}, which kubelab try explains: ${listed(all, most)}.`];
+  const mistakes = [...new Set(environments.flatMap(({ shared }) => shared))];
+  // Environments mostly repeat each other's questions.
+  const questions = Math.max(0, ...environments.map(({ sharedQuestions }) => sharedQuestions));
+  const texts: string[] = [];
+  if (mistakes.length > 0)
+    texts.push(`Both versions have ${counted(mistakes.length, 'mistake')}, which kubelab try explains: ${listed(mistakes, most)}.`);
+  if (questions > 0) texts.push(`Both versions leave ${counted(questions, 'question')} open, which kubelab try lists.`);
+  return texts;
+}
+
+function untriedTexts({ environments, outcome }: Comparison): readonly string[] {
+  const notRun = environments.flatMap((each) => each.notRun);
+  const routes = environments.flatMap((each) => each.untriedRoutes);
+  const texts: string[] = [];
+  if (notRun.length > 0) texts.push(`${titlesOf(notRun)} did not start in either version, so no harm could show there.`);
+  if (routes.length > 0 && outcome === 'passed') texts.push(`kubelab could not try all routes of ${titlesOf(routes)}.`);
+  return texts;
 }

@@ -7,6 +7,7 @@ export const KINDS = Object.keys(effectTitles) as EffectKind[];
 
 export function effectOf(kind: EffectKind, name: string, fields: Partial<ChangeEffect> = {}): ChangeEffect {
   const fails = KINDS.indexOf(kind) <= KINDS.indexOf('unavailable');
+  const isQuestion = kind === 'may-fail';
   return {
     kind,
     reason: 'broken',
@@ -17,8 +18,9 @@ export function effectOf(kind: EffectKind, name: string, fields: Partial<ChangeE
     advice: safe(fails ? 'Keep it as it was' : ''),
     place: { file: `base/${name}.yaml`, line: 7, side: kind === 'data-deleted' ? 'previous' : 'next' },
     fails,
+    isQuestion,
     isAccepted: false,
-    acceptWith: fails ? `${kind}:${name}` : undefined,
+    acceptWith: fails || isQuestion ? `${kind}:${name}` : undefined,
     ...fields,
   };
 }
@@ -31,6 +33,8 @@ export function comparisonOf(...given: readonly Partial<EnvironmentReport>[]): C
     effects: [],
     notJudged: [],
     shared: [],
+    sharedQuestions: 0,
+    codeNotRun: [],
     notRun: [],
     untriedRoutes: [],
     workloads: [],

@@ -1,7 +1,7 @@
 // Compares what is wrong in the files of the two versions before anything runs, such as a chart that does not render.
 import { isIgnored } from '../../../base/causes/ignored.ts';
 import { NO_ADVICE, safe } from '../../../base/text/repair-harm.ts';
-import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
+import { withoutUnreadValues } from '../../../base/text/quoted-input.ts';
 import { nameKey } from '../../../manifests/application/object-names.ts';
 import { headsOf } from '../../../manifests/project/applications/heads.ts';
 import { type ChartPart, isChart } from '../../../manifests/project/installer.ts';
@@ -9,12 +9,12 @@ import type { Part } from '../../../manifests/project/project-types.ts';
 import type { Release } from '../../../manifests/project/release.ts';
 import { relativePath } from '../../../manifests/sources/places.ts';
 import { encodingCauses, errorsIn } from '../../try/file-causes.ts';
-import { type Found, reportedCause } from '../../try/finding.ts';
+import { type Found, questionOf, reportedCause } from '../../try/finding.ts';
 import { orderCauses } from '../../try/order.ts';
 import { linesOfField, type Written } from '../../try/trial.ts';
 import type { ChangeEffect, EnvironmentReport, Reason, Side } from '../change-types.ts';
 import type { ApplicationPair } from '../touched/touched-types.ts';
-import { verdictOn } from '../watch/reported.ts';
+import { verdictOn, type Weight } from '../watch/reported.ts';
 import type { Sides } from './needs.ts';
 
 /** These show only in a new cluster. */
@@ -59,15 +59,12 @@ export function fileEffects(
   const unchanged = new Set(definesKinds ? [] : partsOf(false));
   const old = new Map(causesIn(sides.previous, unchanged));
   const next = new Map(causesIn(sides.next, unchanged, new Set(old.keys())));
-  const hide = hidingValuesOf([...sides.previous.release.objects, ...sides.next.release.objects]);
   const effectOf = (found: FileCause, side: Side): ChangeEffect => {
     const { type, name, text, advice, places, objects } = reportedCause(found);
     const [[line], [object, ...others]] = [places, objects];
     const isHarm = side === 'next' && type === 'mistake' && (found.isFatal || name !== 'invalid');
     const kind = side === 'previous' ? 'repaired' : isHarm ? 'fails-now' : 'may-fail';
-    const words = hide(text)
-      .replaceAll(/\s+/g, ' ')
-      .replace(/[^.?\u2026]$/, '$&.');
+    const words = asOneSentence(withoutUnreadValues(text));
     const isWanted = side === 'next' && [kind, name].some((each) => isIgnored(each, object?.name, sides.next.request.ignored));
     return {
       kind,
@@ -76,9 +73,9 @@ export function fileEffects(
       fields: [],
       others,
       text: side === 'previous' ? `This problem is gone: ${words}` : words,
-      advice: side === 'previous' ? NO_ADVICE : safe(hide(advice || (found.quickFix ?? ''))),
+      advice: side === 'previous' ? NO_ADVICE : safe(advice || (found.quickFix ?? '')),
       place: line && { ...line, side },
-      ...verdictOn({ kind, object }, isHarm, isWanted),
+      ...verdictOn({ kind, object }, side === 'previous' ? 'remark' : weightOf(found, isHarm), isWanted),
     };
   };
   const rejected = observed.flatMap(({ kind, reason, place }) =>
@@ -94,6 +91,12 @@ export function fileEffects(
   const late = lateNamespaces(sides).map((found) => effectOf({ ...found, isFatal: false }, 'next'));
   const kept = [...next].flatMap(([key, each]) => (old.has(key) && isOwn(each) && each.type === 'mistake' ? each.places.slice(0, 1) : []));
   return { effects: [...added, ...late, ...gone], shared: kept.map(({ file, line }) => `${file}:${line} has an error`) };
+}
+
+/** An error that doesn't stop the reading may still make the tool or the API server reject the object. */
+function weightOf(found: Found, isHarm: boolean): Weight {
+  if (isHarm) return 'failure';
+  return found.type === 'mistake' || questionOf(found) !== undefined ? 'question' : 'remark';
 }
 
 /** The order of the files matters for a Namespace that the previous version neither has nor uses. */
@@ -127,4 +130,8 @@ function causesIn(written: Written, unchanged: ReadonlySet<Part>, known?: Readon
     .map((found) => [[found.name, ...found.objects.map(nameKey)].join(), { ...found, isFatal: false }] as const);
   const ofImages = encodingCauses(written).map((found) => [String(found.identity), { ...found, isFatal: false }] as const);
   return [...ofParts.toReversed(), ...ofProject, ...ofImages];
+}
+
+function asOneSentence(text: string): string {
+  return text.replaceAll(/\s+/g, ' ').replace(/[^.?\u2026]$/, '$&.');
 }

@@ -28,6 +28,16 @@ export function withoutMadeUpEffects(
   return { effects, notJudged, assumptions: [...new Set(assumptions)] };
 }
 
+/** One line of the config answers all that ask for the same value. */
+export function oncePerValue(all: readonly NotJudged[]): readonly NotJudged[] {
+  const byValue = grouped(all, ({ madeUp }) => (madeUp === undefined ? [] : [madeUp.name]));
+  return all.flatMap((each) => {
+    const same = each.madeUp && byValue.get(each.madeUp.name);
+    if (same === undefined) return [each];
+    return same[0] === each ? [{ ...each, objects: same.flatMap(({ objects }) => objects) }] : [];
+  });
+}
+
 function valueBehind({ kind, reason, object, place, fails, isLogin }: ChangeEffect, sides: Sides): MadeUpValue | undefined {
   const { next } = sides;
   if (object === undefined) return undefined;

@@ -3,28 +3,22 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
-import { listed } from '../../../base/text/phrases.ts';
-import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import type { KubeApi } from '../../../clients/kubectl/kube-api.ts';
 import { objectPath, resourceByKind } from '../../../clients/kubectl/resources.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
-import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
+import { nameKey } from '../../../manifests/application/object-names.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { takesAnyController } from '../../../manifests/project/needs/ingress-needs.ts';
-import { needText, needTitle } from '../../../manifests/project/needs/need-text.ts';
 import type { Need, StandInManifest } from '../../../manifests/project/needs/need-types.ts';
-import { linesOfField, type Written } from '../../try/trial.ts';
-import type { ChangeEffect, Side } from '../change-types.ts';
-import type { Setting } from '../touched/owners/setting.ts';
-import { delivers } from '../watch/custom-kinds.ts';
-import { titlesOf } from '../watch/words.ts';
+import type { Written } from '../../try/trial.ts';
+import type { Side } from '../change-types.ts';
 
 export type Sides = Readonly<Record<Side, Written>>;
 
 /** Their deletion would take other objects with it, so the tool writes over the stand-in. */
 const CONTAINERS = ['Namespace', 'CustomResourceDefinition'];
 
-function creates({ release }: Written, need: Need): boolean {
+export function creates({ release }: Written, need: Need): boolean {
   return release.objects.some((manifest) => release.isManifestOf(manifest, need));
 }
 
@@ -36,7 +30,9 @@ export function earlyNeeds({ previous, next }: Sides): readonly Need[] {
   for (const need of next.needs.filter((each) => !creates(previous, each))) {
     const earlier = needs.get(nameKey(need));
     // Both versions run on one cluster, so a new hint also tells which ingress controller the old version has had.
-    const same = earlier && takesAnyController(earlier) && !takesAnyController(need) ? undefined : earlier;
+    const isReplaced =
+      need.standIn.isKinder === true || (earlier !== undefined && takesAnyController(earlier) && !takesAnyController(need));
+    const same = isReplaced ? undefined : earlier;
     const manifests = same?.standIn.manifests?.map((each, index) => united(each, need.standIn.manifests?.[index]) as StandInManifest);
     needs.set(nameKey(need), same && manifests ? { ...same, standIn: { ...same.standIn, manifests } } : need);
   }
@@ -101,46 +97,4 @@ async function deleteStandIns(api: KubeApi, needs: readonly Need[]): Promise<voi
     const stored = (await api.request({ method: 'GET', path })).body as KubeObject;
     if (stored.kind === kind && standInTexts(stored).length > 0) await api.request({ method: 'DELETE', path });
   }
-}
-
-/** What only rejected objects need is left out. `whole`: all applications of the previous version. */
-export function newNeeds({ previous, next }: Sides, effects: readonly ChangeEffect[], whole: Setting): readonly ChangeEffect[] {
-  const rejected = new Set(effects.flatMap(({ kind, object }) => (object && kind === 'rejected' ? nameKey(object) : [])));
-  const known = new Map(previous.needs.map((need) => [nameKey(need), need]));
-  return next.needs.flatMap((need): readonly ChangeEffect[] => {
-    const { kind, namespace, name, neededBy, madeFrom, keys = [] } = need;
-    const first = neededBy.find(({ object }) => !rejected.has(nameKey(objectNameOf(object))));
-    const old = known.get(nameKey(need));
-    // A new image is named with the pods that it replaces.
-    if (first === undefined || kind === 'image' || madeFrom !== undefined || creates(previous, need)) return [];
-    // An operator installs the kinds of its group together.
-    const sign = delivers(first.object) ? `kind: ${first.object.kind}` : `apiVersion: ${first.object.apiVersion}`;
-    if (kind === 'CustomResourceDefinition' && whole.mentions(sign).length > 0) return [];
-    const added = keys.filter((key) => old?.keys?.includes(key) !== true);
-    if (old !== undefined && old.madeFrom === undefined && added.length === 0) return [];
-    // The name of a definition has a plural, which is only a guess.
-    const all = kind === 'CustomResourceDefinition' ? `the ${kind} for ${first.object.kind} in ${first.object.apiVersion}` : needText(need);
-    const what = old?.madeFrom
-      ? `${needTitle(need)}, which no ${old.madeFrom.kind} makes any more`
-      : `${old ? `the ${added.length === 1 ? 'key' : 'keys'} ${listed(added)} in ${needTitle(need)}` : all}, which the files do not create`;
-    const others = [...new Set(neededBy.map(({ object }) => object))].map(objectNameOf);
-    const [line] = linesOfField(next, first.object, first.path);
-    const isOptional = kind === 'node label' && others.every((each) => each.kind === 'DaemonSet');
-    return [
-      {
-        kind: 'new-need',
-        reason: old === undefined || old.madeFrom ? 'outside-object' : 'outside-key',
-        object: { kind, namespace, name },
-        fields: [],
-        others,
-        text: isOptional
-          ? `Only nodes with the label ${name} get a pod of ${titlesOf(others)}.`
-          : `${titlesOf(others)} ${others.length === 1 ? 'needs' : 'need'} ${what}.`,
-        advice: NO_ADVICE,
-        place: line && { ...line, side: 'next' },
-        fails: false,
-        isAccepted: false,
-      },
-    ];
-  });
 }

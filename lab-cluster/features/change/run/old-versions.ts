@@ -58,7 +58,14 @@ export class OldVersions {
       if (old === undefined) return [];
       const [line] = linesOfField(next, object, ['apiVersion']);
       const words = { text: `${titleOf(object)} no longer uses the removed API version ${old.apiVersion}.`, advice: NO_ADVICE };
-      const facts = { object: objectNameOf(object), fields: ['apiVersion'], others: [], fails: false, isAccepted: false };
+      const facts = {
+        object: objectNameOf(object),
+        fields: ['apiVersion'],
+        others: [],
+        fails: false,
+        isQuestion: false,
+        isAccepted: false,
+      };
       return [{ kind: 'repaired', reason: 'removed-api-version', ...facts, ...words, place: line && { ...line, side: 'next' } }];
     });
     const remaining = this.#old.length === 0 ? [] : objects.filter(isRemoved);

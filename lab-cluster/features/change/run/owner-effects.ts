@@ -20,7 +20,8 @@ export function withOwnerEffects(
     const isWanted = [subject.kind, words.reason].some((name) => isIgnored(name, subject.object.name, request.accepted));
     const side: Side = place?.side === 'before' ? 'previous' : 'next';
     const line = place && { file: request.showPath(place.path, side), line: place.line, side };
-    return { ...subject, ...words, fields: [], place: line, ...verdictOn(subject, isProven, isWanted) };
+    const doubt = isRepaired ? 'remark' : 'question';
+    return { ...subject, ...words, fields: [], place: line, ...verdictOn(subject, isProven ? 'failure' : doubt, isWanted) };
   });
   const changed = pairs.filter(({ isChanged }) => isChanged).map(({ before, after }) => [before ?? [], after ?? []].flat());
   const assumed = changed.filter((sides) => sides.some(({ assumption }) => assumption !== undefined));
@@ -37,7 +38,7 @@ export function withOwnerEffects(
   const unblocked = stopped.length === 0 ? [] : [`The other effects show what happens once nothing blocks ${titlesOf(stopped)}.`];
   return {
     ...report,
-    effects: all.map((effect) => (doubtful.includes(effect) ? { ...effect, ...verdictOn(effect, false, false) } : effect)),
+    effects: all.map((effect) => (doubtful.includes(effect) ? { ...effect, fails: false, acceptWith: undefined } : effect)),
     notJudged: [
       ...report.notJudged,
       ...doubtful.slice(0, 1).map(({ place }) => ({ text, place, objects: doubtful.flatMap(({ object }) => object ?? []) })),

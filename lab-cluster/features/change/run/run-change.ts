@@ -9,7 +9,7 @@ import type { ClusterApi } from '../../../cluster/inputs/cluster-api.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
 import { unjudgedCommands } from '../../try/skipped-commands.ts';
 import { restartAs, ROLLING_KINDS } from '../../runner/restart.ts';
-import { Runner } from '../../runner/runner.ts';
+import { TrialRun } from '../../runner/trial-run.ts';
 import { supplyNeeds } from '../../runner/supply.ts';
 import { clusterFor, prepareCluster } from '../../try/trial-cluster.ts';
 import type { Trial } from '../../try/trial.ts';
@@ -50,20 +50,19 @@ export async function runChange(plan: Plan, request: ChangeRequest): Promise<Wat
   if (typeof started === 'string') return started;
   const { cluster } = started;
   const adapter = new Adapter(plan, plan.oldVersions, cluster);
-  const runner = new Runner(cluster, { progress: request.progress });
+  const runner = new TrialRun(cluster, { progress: request.progress });
   const { api, installer } = runner;
   await prepareCluster({ cluster, needs });
   await request.progress('starting the previous version');
   const established = await runner.install(previous.release, { adapt: (manifest) => adapter.adapt('previous', manifest) });
   const strict = established.find(needsHelm3);
   if (strict !== undefined) return strict;
-  const trial = { ...previous, cluster, applied: runner.applied, rejected: [], skipped: [] };
+  const trial = { ...previous, cluster, applied: runner.applied, run: runner, rejected: [], skipped: [] };
   await runner.run({ skipCommands: () => skipCommands(trial, runner, adapter) });
   await bindResizedClaims(cluster, api, plan);
   const control = applyControl(installer, (manifest) => plan.isBystander(manifest) || adapter.skipsCommandOf(manifest));
   if (control.length > 0) await runner.run();
-  const projects = { previous: previous.request.project, next: next.request.project };
-  const watcher = new ChangeWatcher({ ...request, cluster, runner, projects, control, previous: previous.release, next: next.release });
+  const watcher = new ChangeWatcher({ ...request, cluster, runner, control, previous, next });
   await request.progress('applying the change');
   if (plan.rebuilt.length > 0) watcher.replaceImages(plan.rebuilt);
   await retireStandIns(api, plan);
@@ -95,7 +94,7 @@ async function bindResizedClaims(cluster: Trial['cluster'], api: ClusterApi, { p
 }
 
 /** Returns how many commands it has skipped. */
-async function skipCommands(trial: Trial, { api }: Runner, adapter: Adapter): Promise<number> {
+async function skipCommands(trial: Trial, { api }: TrialRun, adapter: Adapter): Promise<number> {
   const unjudged = unjudgedCommands(trial).filter(({ object }) => ROLLING_KINDS.includes(object.kind));
   for (const { object, skip } of unjudged) {
     const { name } = skip.container;

@@ -33,10 +33,15 @@ export function touchedBy(before: ChangeSide, after: ChangeSide): Touched {
   const pairs = withCompletedCharts(asRead);
   const entriesOf = createEntryReader();
   const wanted = pairs.filter((pair) => membersIn(pair).some((member) => isWanted(member)));
+  const rebuilt = imagesWithChangedSettings(versions.after);
+  const runsRebuilt = (pair: Pair): boolean => rebuilt.some((image) => entriesOf(pair.after).some(({ text }) => text.includes(image)));
   const whole = new Set(
     wanted.filter(
       (pair) =>
-        failsDifferently(pair) || treatsValuesDifferently(pair) || membersIn(pair).some((each) => upgradesDifferently(versions, each)),
+        runsRebuilt(pair) ||
+        failsDifferently(pair) ||
+        treatsValuesDifferently(pair) ||
+        membersIn(pair).some((each) => upgradesDifferently(versions, each)),
     ),
   );
   const suspects = new Set(pairs.filter((pair) => whole.has(pair) || mayDiffer(pair)));
@@ -51,6 +56,11 @@ export function touchedBy(before: ChangeSide, after: ChangeSide): Touched {
     unjudged,
     errors,
   };
+}
+
+function imagesWithChangedSettings({ project, hasChanged }: Version): readonly string[] {
+  const { matches, settingFiles } = project.images();
+  return matches.filter((match) => !match.isDoubtful && settingFiles(match).some(hasChanged)).map(({ image }) => image);
 }
 
 function failsDifferently(pair: Pair): boolean {

@@ -7,6 +7,9 @@ import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import type { FilePlace, Project } from '../../../manifests/project/project-types.ts';
+import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
+import type { FileLine } from '../../runner/result/ledger.ts';
+import type { TrialFindings } from '../../try/findings.ts';
 import type { EffectKind, Reason, Side } from '../change-types.ts';
 import type { ObjectChange } from './object-changes.ts';
 import type { Snapshot, Version } from './snapshot.ts';
@@ -20,12 +23,16 @@ export interface Observed extends Readonly<Record<Side, Version>> {
   readonly asked: Snapshot;
   /** Once the change has settled, and before any pod is restarted. */
   readonly after: Snapshot;
+  /** What `kubelab try` finds in the cluster at the instants of `before` and `after`. */
+  readonly runs: Readonly<Record<Side, TrialFindings>>;
   /** All objects of both versions, by `nameKey`. */
   readonly changes: ReadonlyMap<string, ObjectChange>;
   /** Also for a workload with a new name, kind or namespace. */
   readonly successors: ReadonlyMap<Workload, Workload>;
-  /** For each text that a server, a tool or a program had a part in. It removes the values of Secrets. */
-  readonly hide: (text: string) => string;
+  /** The full names of the images whose Dockerfile or code changes, while their tag stays. */
+  readonly rebuilt: ReadonlySet<string | undefined>;
+  /** Those of both versions, as written and as stored. */
+  readonly secrets: readonly KubeObject[];
 }
 
 /** An effect before it has its line, and before the user's acceptance counts. */
@@ -49,12 +56,18 @@ export interface Finding {
   readonly answers?: readonly string[];
   readonly advice?: Advice;
   readonly fails?: boolean;
-  /** A rejection that depends on the user's cluster. The change neither fails nor passes. */
-  readonly isUndecided?: boolean;
+  /** Unless it fails, it leaves a question open. Default: true for the kinds `may-fail` and `rejected`. */
+  readonly isQuestion?: boolean;
+  /** A run has found it by a request, and knows no more than that the request fails. */
+  readonly isOfRequest?: boolean;
   /** Default: the first field of the object. */
   readonly at?: { readonly object: ObjectName; readonly path: Path } | undefined;
   /** A line of the new version, in place of that of `at`. */
   readonly place?: FilePlace | undefined;
+  /** It fails only through this value, so it is not judged. */
+  readonly madeUp?: MadeUpValue;
+  /** The lines that a run has named for it. */
+  readonly lines?: readonly FileLine[];
   /** The file, chart or overlay, if no object has a line. */
   readonly part?: string;
   /** Default: that of the object's step. */

@@ -1,4 +1,5 @@
 // Gives a finding its line and its moment, and applies what the user accepts.
+import { isIgnorable } from '../../../base/causes/ignored.ts';
 import { counted } from '../../../base/text/phrases.ts';
 import { NO_ADVICE } from '../../../base/text/repair-harm.ts';
 import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
@@ -6,13 +7,17 @@ import { isAccepted } from '../../../manifests/project/accepted.ts';
 import type { FilePlace } from '../../../manifests/project/project-types.ts';
 import { entryFileOf } from '../../../manifests/sources/source-of.ts';
 import { fieldsInManifest } from '../../forecast/changed-fields.ts';
-import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged } from '../change-types.ts';
+import { urgencyOf } from '../change-result.ts';
+import { type ChangeEffect, type ChangeRequest, type EffectKind, effectTitles, type NotJudged, OFTEN_INTENDED } from '../change-types.ts';
 import type { Finding, Observed } from './observed.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import { idOf } from './snapshot.ts';
-import { byWeight, fieldName, titlesOf } from './words.ts';
+import { byWeight, fieldName } from './words.ts';
 
 type Reader = Pick<ChangeRequest, 'accepted' | 'showPath'>;
+
+/** A failure gives exit code 1, and a question 2. A remark stops nothing. */
+export type Weight = 'failure' | 'question' | 'remark';
 
 export function effectOf(finding: Finding, kind: EffectKind, observed: Observed, reader: Reader): ChangeEffect {
   const { reason, object: stored, fields = [], others = [], text, answers = [], advice = NO_ADVICE } = finding;
@@ -21,7 +26,9 @@ export function effectOf(finding: Finding, kind: EffectKind, observed: Observed,
   const rules = { release: observed.next.release, ignored: reader.accepted };
   const accepts = (name: string): boolean =>
     isAccepted({ name, object, field: [] }, rules) || isAccepted({ name, object: spot?.object, field: spot?.path ?? [] }, rules);
-  const isWanted = (finding.fails === true || finding.isUndecided === true || kind === 'may-fail') && [kind, reason].some(accepts);
+  const weight = weightOf(finding);
+  const isWanted = (weight !== 'remark' || kind === 'may-fail') && [kind, reason].some(accepts);
+  const place = placeOf(finding, observed, reader);
   const more = answers.length > 2 ? [`The same goes for ${counted(answers.length - 2, 'more request')}.`] : [];
   const timeUs = finding.timeUs ?? (stored && observed.changes.get(idOf(stored))?.step?.atUs) ?? observed.after.timeUs;
   return {
@@ -35,39 +42,44 @@ export function effectOf(finding: Finding, kind: EffectKind, observed: Observed,
     text: [text, ...answers.slice(0, 2), ...more].join(' '),
     answers,
     advice,
-    place: placeOf(finding, observed, reader),
-    ...verdictOn({ kind, reason, object }, finding.fails === true, isWanted),
+    place,
+    otherPlace: otherPlaceOf(finding, place),
+    ...verdictOn({ kind, reason, object }, weight, isWanted),
     moment: { timeUs, object: stored && storeKeyOf(observed.cluster, stored) },
   };
 }
 
+function weightOf({ kind, fails, isQuestion = kind === 'may-fail' || kind === 'rejected' }: Finding): Weight {
+  if (fails === true) return 'failure';
+  return isQuestion ? 'question' : 'remark';
+}
+
 export function verdictOn(
   { kind, reason, object }: Pick<ChangeEffect, 'kind' | 'object'> & Partial<ChangeEffect>,
-  isHarm: boolean,
+  weight: Weight,
   isWanted: boolean,
-): Pick<ChangeEffect, 'fails' | 'isAccepted' | 'acceptWith'> {
-  const fails = isHarm && !isWanted;
-  // The kind would also accept a failure of the workload of that name.
-  const name = reason === 'route-removed' ? reason : kind;
-  return { fails, isAccepted: isWanted, acceptWith: fails && object !== undefined ? `${name}:${object.name}` : undefined };
+): Pick<ChangeEffect, 'fails' | 'isQuestion' | 'isAccepted' | 'acceptWith'> {
+  if (isWanted || weight === 'remark') return { fails: false, isQuestion: false, isAccepted: isWanted };
+  // The kind would also accept every other trouble of the objects with that name.
+  const isNarrow = reason !== undefined && (weight === 'question' ? isIgnorable(reason) : OFTEN_INTENDED.includes(reason));
+  const acceptWith = object && `${isNarrow ? reason : kind}:${object.name}`;
+  return { fails: weight === 'failure', isQuestion: weight === 'question', isAccepted: false, acceptWith };
 }
 
 export function notJudgedOf(finding: Finding, observed: Observed, reader: Reader): NotJudged {
-  const { text, object, others = [] } = finding;
-  return { text, objects: [...(object ? [objectNameOf(object)] : []), ...others], place: placeOf(finding, observed, reader) };
+  const { text, object, others = [], madeUp } = finding;
+  const objects = [...(object ? [objectNameOf(object)] : []), ...others];
+  return { text, objects, place: placeOf(finding, observed, reader), ...(madeUp && { madeUp }) };
 }
 
-export function worstFirst<T extends Pick<ChangeEffect, 'kind' | 'fails'>>(effects: readonly T[]): readonly T[] {
+export function worstFirst<T extends Pick<ChangeEffect, 'kind' | 'fails' | 'isQuestion'>>(effects: readonly T[]): readonly T[] {
   const kinds = Object.keys(effectTitles);
-  return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || Number(b.fails) - Number(a.fails));
+  return effects.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || urgencyOf(b) - urgencyOf(a));
 }
 
-/** One for all undecided effects that the user has not accepted. */
-export function doubtsAbout(undecided: readonly ChangeEffect[]): readonly NotJudged[] {
-  const open = undecided.filter((each) => !each.isAccepted);
-  const objects = open.flatMap(({ object }) => object ?? []);
-  const text = `The files do not show the state of ${titlesOf(objects)} in your cluster, so it is unknown whether this change does new harm.`;
-  return open.slice(0, 1).map(({ place }) => ({ text, objects, place }));
+function otherPlaceOf({ lines = [] }: Finding, place: ChangeEffect['place']): ChangeEffect['place'] {
+  const other = lines.length < 2 ? undefined : lines.find(({ file, line }) => file !== place?.file || line !== place.line);
+  return other && { ...other, side: 'next' };
 }
 
 function spotOf({ at, object, fields = [] }: Finding, { changes }: Observed): Finding['at'] {
@@ -87,6 +99,8 @@ function editedLine(
 
 function placeOf(finding: Finding, observed: Observed, { showPath }: Reader): ChangeEffect['place'] {
   if (finding.place !== undefined) return { file: showPath(finding.place.path, 'next'), line: finding.place.line, side: 'next' };
+  const [line] = finding.lines ?? [];
+  if (line !== undefined && finding.at === undefined) return { ...line, side: 'next' };
   const spot = spotOf(finding, observed);
   const edited = spot && editedLine(spot, observed);
   if (edited !== undefined) return { file: showPath(edited.path, 'next'), line: edited.line, side: 'next' };

@@ -11,16 +11,7 @@ import type { Surroundings } from '../../../manifests/application/surroundings.t
 import type { Workload } from '../../../manifests/application/workload.ts';
 import type { Entrance } from '../../../pictures/request/entrance-types.ts';
 import { ask } from '../../runner/ask.ts';
-import {
-  type CallProbe,
-  callProbe,
-  callProbes,
-  type EntranceProbe,
-  entranceProbes,
-  mainProbes,
-  type Probe,
-  readyPodOf,
-} from '../../runner/probes.ts';
+import { type CallProbe, callProbe, callProbes, type EntranceProbe, entranceProbes, type Probe, readyPodOf } from '../../runner/probes.ts';
 import type { Answer } from '../../runner/requests.ts';
 import type { Observed } from './observed.ts';
 import { idOf, namesakeIn, type Snapshot } from './snapshot.ts';
@@ -31,6 +22,9 @@ export interface Asked extends Answer {
 
 /** By the probe of the previous version. */
 export type Answers = ReadonlyMap<Probe, Asked>;
+
+/** The answers of the previous version, of the new one, and of the new one after its pods have restarted. */
+export type Rounds = Readonly<Record<'before' | 'after' | 'restarted', Answers>>;
 
 export function askPrevious({ rulings, model }: Snapshot, cluster: Cluster): Answers {
   const probes = [...rulings.values()].flatMap(({ object }): readonly Probe[] => [
@@ -70,18 +64,6 @@ export function askAgain(earlier: Answers, { cluster, successors }: Observed): A
   return new Map([...ask(cluster, [...originals.keys()])].map(([probe, answer]) => [originals.get(probe) ?? probe, { ...answer, probe }]));
 }
 
-/** Sends the requests of a try that only the new version has. `asked` are the answers of `askAgain`. */
-export function askAdditions(asked: Answers, { cluster, after }: Observed): readonly Asked[] {
-  const known = new Set([...asked.values()].map(({ probe }) => nameOf(probe)));
-  const objects = [...after.rulings.values()].map(({ object }) => object);
-  const added = mainProbes(objects, cluster).filter((probe) => !known.has(nameOf(probe)));
-  return [...ask(cluster, added)].map(([probe, answer]) => ({ ...answer, probe }));
-}
-
-function nameOf(probe: Probe): string {
-  return `${idOf(probe.object)} ${probe.type === 'call' ? probe.address.place.name : probe.entrance.label}`;
-}
-
 /** The rules of all Ingresses and routes. */
 export function rulesIn(around: Surroundings): readonly Entrance[] {
   return ['Ingress', 'HTTPRoute'].flatMap((kind) => around.ofKind(kind)).flatMap(entrancesOf);
@@ -89,7 +71,20 @@ export function rulesIn(around: Surroundings): readonly Entrance[] {
 
 function laterVisit(old: EntranceProbe, model: Application): Probe | undefined {
   const order = old.object.kind === 'Service' ? portOrder(old, model) : ruleOrder(old, model);
-  return order && { ...old, order };
+  if (order === undefined) return undefined;
+  const service = old.object.kind === 'Service' ? namesakeIn({ model }, old.object) : undefined;
+  if (service === undefined || !admitsClients(service as Service, order, model)) return { ...old, order };
+  return { ...old, order: asAdmittedClient({ ...old, object: service, order }, model).order };
+}
+
+/** A new policy that opens the port to certain clients doesn't make the answer worse. One that opens it to none does. */
+function admitsClients(service: Service, order: PacketOrder, { around }: Application): boolean {
+  const port = service.spec.ports?.find((each) => each.port === order.port);
+  return workloadsOf(service, around).some((workload) => {
+    const target = port && podPortOf(port, workload);
+    const rules = policiesFor(workload, 'Ingress', around).flatMap((policy) => rulesOf(policy, 'Ingress'));
+    return rules.some((rule) => target === undefined || allowsPort(rule, target));
+  });
 }
 
 /** Another object may serve the host now, and with another scheme. */

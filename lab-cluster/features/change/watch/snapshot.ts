@@ -9,20 +9,26 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import type { InstalledFiles, Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { nameKey, objectNameOf } from '../../../manifests/application/object-names.ts';
 import { ruledOn } from '../../runner/answers.ts';
+import type { Run } from '../../runner/run.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
+import { findingsOfRun, type TrialFindings } from '../../try/findings.ts';
+import type { Written } from '../../try/trial.ts';
 import { hooksOf } from '../../try/order.ts';
 import { withSubstitutes } from '../../runner/substitutes.ts';
 import { mayMakeObjects } from './custom-kinds.ts';
 
 /** One version of the application. Its model is built when a ruling first needs it. */
 export class Version implements InstalledFiles {
+  readonly written: Written;
   readonly release: Release;
   readonly manifests: readonly KubeObject[];
   readonly isWhole: boolean;
   readonly #cluster: Cluster;
   #model: Application | undefined;
 
-  constructor(release: Release, cluster: Cluster) {
+  constructor(written: Written, cluster: Cluster) {
+    const { release } = written;
+    this.written = written;
     this.release = release;
     this.#cluster = cluster;
     this.manifests = release.objects.flatMap((each) => (each.kind === 'Rollout' ? (withSubstitutes([each]) as KubeObject[]) : [each]));
@@ -63,6 +69,15 @@ export function snapshotOf(cluster: Cluster, version: Version, objects: readonly
   const rulings = objects.flatMap((object) => judged(cluster, version, object) ?? []);
   const { nowUs: timeUs, revision, parts } = cluster;
   return { timeUs, revision, model: parts.application.at(), rulings: new Map(rulings.map((each) => [idOf(each.object), each])) };
+}
+
+/** Judges the snapshot's objects as `kubelab try` does, and sends its requests. The files and the writes are compared elsewhere. */
+export function findingsIn(run: Run, { written }: Version, { rulings }: Snapshot): TrialFindings {
+  const { cluster } = run;
+  const applied = new Map([...rulings.values()].map(({ object }) => [storeKeyOf(cluster, object), object]));
+  // The report of a change shows what the user accepts, so the run must not leave that out.
+  const request = { ...written.request, ignored: [] };
+  return findingsOfRun({ ...written, request, cluster, run, applied, rejected: [], skipped: [] });
 }
 
 export function judged(cluster: Cluster, version: Version, earlier: KubeObject, timeUs?: number): Ruled | undefined {

@@ -5,14 +5,16 @@ import { listed } from '../../../base/text/phrases.ts';
 import { isMap } from '../../../clients/kubectl/values.ts';
 import { isPrivateField, looksPrivate } from '../../../explain/judge/private-fields.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
-import { titleOf } from '../../../manifests/application/object-names.ts';
+import { objectNameOf, titleOf } from '../../../manifests/application/object-names.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { TOOL_NAMES } from '../../../manifests/project/delivery/detect.ts';
 import type { Step } from '../../../manifests/project/delivery/step-types.ts';
 import { textsAt } from '../../../manifests/project/needs/survey.ts';
 import { fieldsInManifest } from '../../forecast/changed-fields.ts';
+import { madeUpValuesOf } from '../../try/made-up-causes.ts';
 import type { Observed } from './observed.ts';
-import { namesakeIn } from './snapshot.ts';
+import { namesakeIn, type Version } from './snapshot.ts';
+import { repeatsValueOf } from '../../../explain/judge/hidden-secrets.ts';
 
 const MAX_QUOTED_CHARACTERS = 320;
 const MAX_VALUE_CHARACTERS = 100;
@@ -44,21 +46,35 @@ export function fieldsText(object: unknown, fields: readonly Path[]): string {
 }
 
 /** The fields with their values in the files: `image nginx:1.27 → 1.28`. */
-export function changesText(object: KubeObject, fields: readonly Path[], { previous, next, hide }: Observed): string {
+export function changesText(object: KubeObject, fields: readonly Path[], { previous, next, secrets }: Observed): string {
   const sides = [previous, next].map((side) => namesakeIn(side, object));
   if (object.kind.includes('Secret') || sides.includes(undefined)) return fieldsText(object, fields);
   const hasOneContainer = workloadOf(object)?.containers.length === 1;
   const steps = byWeight(fields).map((field) => {
-    const [from, to] = sides.map((side) => {
-      const [path = []] = fieldsInManifest([field], object, side);
-      return path.length === field.length ? valueAt(side, path) : undefined;
-    });
+    const from = writtenValue(previous, object, field);
+    const to = writtenValue(next, object, field);
     const full = fieldName(object, field).replace(POD_STEPS, '');
     const name = hasOneContainer ? full.replace(/^containers\[.*?\]\./, '') : full;
-    const values = JSON.stringify([from, to]);
-    return hide(values) === values && !sides.some((side) => isPrivateField(side, field)) ? valueStep(name, from, to) : name;
+    if (sides.some((side) => isPrivateField(side, field))) return name;
+    return [from, to].some((value) => repeatsValueOf(secrets, field, value))
+      ? stepWithoutValues(name, from, to)
+      : valueStep(name, from, to);
   });
   return listed([...new Set(steps)], 5);
+}
+
+/** With the user's placeholder where kubelab has made up a value for it. */
+function writtenValue(version: Version, object: KubeObject, field: Path): unknown {
+  const manifest = namesakeIn(version, object);
+  const [path = []] = fieldsInManifest([field], object, manifest);
+  const value = path.length === field.length ? valueAt(manifest, path) : undefined;
+  if (typeof value !== 'string') return value;
+  const gaps = version.release.parts.flatMap(({ source }) => source.leftOut ?? []);
+  const candidates = gaps.filter(({ type, standIn }) => type === 'placeholder' && standIn && value.includes(standIn));
+  if (candidates.length === 0) return value;
+  const madeUp = madeUpValuesOf(version.written).inField(objectNameOf(object), path);
+  const { standIn, name } = candidates.find((gap) => gap.name === madeUp?.name) ?? {};
+  return standIn && name ? value.replace(standIn, () => name) : value;
 }
 
 /** Only the name, if a value is long or may be private. */
@@ -69,10 +85,14 @@ export function valueStep(name: string, old: unknown, next: unknown): string {
   const [from, to] = [valueText(old), valueText(next)];
   const isImage = /(?:^|\.)(?:image|tag)$/.test(name);
   const isShort = [from, to].every((each) => each.length <= MAX_VALUE_CHARACTERS && !each.includes('\n'));
-  if (!isShort || (!isImage && looksPrivate(`${name} ${from} ${to}`)) || from === to)
-    return (old === undefined) === (next === undefined) ? name : `${name} (${old === undefined ? 'added' : 'removed'})`;
+  if (!isShort || (!isImage && looksPrivate(`${name} ${from} ${to}`)) || from === to) return stepWithoutValues(name, old, next);
   const repository = isImage ? from.replace(/(?<=:)[^/]*$/, '') : '';
   return `${name} ${from} → ${repository.endsWith(':') && to.startsWith(repository) ? to.slice(repository.length) : to}`;
+}
+
+function stepWithoutValues(name: string, old: unknown, next: unknown): string {
+  if ((old === undefined) === (next === undefined)) return name;
+  return `${name} (${old === undefined ? 'added' : 'removed'})`;
 }
 
 function valueText(value: unknown): string {

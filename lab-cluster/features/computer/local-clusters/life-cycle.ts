@@ -68,7 +68,7 @@ function ownerOf({ link: { owner }, tool }: Context): ClusterOwner {
 }
 
 function usualOptions(running: ClusterOptions): ClusterOptions {
-  const { local, resume: _state, eventsBefore: _events, generation: _generation, kubernetes, featureGates, ...others } = running;
+  const { local, resume: _state, eventsBefore: _events, repeatedUntilUs: _repeated, kubernetes, featureGates, ...others } = running;
   return { ...others, ...choiceIn(local?.former ?? { kubernetes, featureGates }) };
 }
 

@@ -40,6 +40,8 @@ import type { ComputerLink } from '../computer-link.ts';
 import { printChoices } from './choices.ts';
 import { runRehearsal } from './rehearsal.ts';
 import { UNDO_FILES, undoFiles } from './undo-files.ts';
+import { CONFIRM_USAGE } from '../../cluster-commands/confirm.ts';
+import { confirmInShell } from './confirm.ts';
 import { tryInShell } from './try.ts';
 import { TRY_USAGE } from '../../cluster-commands/try-usage.ts';
 import { WHAT_IF_USAGE } from '../../cluster-commands/what-if-usage.ts';
@@ -64,12 +66,13 @@ const OVERVIEW = `kubelab shows and changes what kubectl cannot reach in the sim
   kubelab worker add|remove          adds or removes a worker
   kubelab try [FOLDER]               runs a folder in a cluster of its own, and says what a real cluster needs
   kubelab test FILE…                 rehearses a rollout, a drain and failures, in clusters of its own
+  kubelab confirm NEED…              answers a question of try or test: your cluster has that object
   kubelab undo-files                 undoes what the last shell command did to your real files
   kubelab help WORDS                 answers a question about Kubernetes or kubelab
 
 "kubelab COMMAND --help" has the details.`;
 
-const OWN_CLUSTER_USAGE = new Map(Object.entries({ test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE }));
+const USAGE_FOR_FILES = new Map(Object.entries({ confirm: CONFIRM_USAGE, test: TEST_USAGE, try: TRY_USAGE, 'what-if': WHAT_IF_USAGE }));
 
 export function createKubelab(link: ComputerLink): Tool {
   return defineTool({
@@ -80,20 +83,21 @@ export function createKubelab(link: ComputerLink): Tool {
       const [name = 'help', ...rest] = args;
       if (name === '__complete' && rest.at(-2) === '--tool') return yield* printChoices(process, TOOL_CHOICES);
       // Without an answer, the shell completes the names of files.
-      if (name === '__complete' && OWN_CLUSTER_USAGE.has(rest[0] ?? '') && rest.length > 1) return 0;
+      if (name === '__complete' && USAGE_FOR_FILES.has(rest[0] ?? '') && rest.length > 1) return 0;
       if (name === '__complete' && ['--sequence', '--picture'].includes(rest.at(-2) ?? '')) return 0;
       if (name === '__complete') return yield* printChoices(process, choicesFor(link, rest.slice(0, -1)));
       if (name === UNDO_FILES) return yield* undoFiles(process, rest);
       if (name === 'help' && rest[0] === UNDO_FILES) return yield* undoFiles(process, ['--help']);
       if (name === 'help' || args.includes('--help') || args.includes('-h')) {
         const topic = name === 'help' ? (rest[0] ?? '') : name;
-        const usage = isClusterCommand(topic) ? CLUSTER_USAGE[topic] : OWN_CLUSTER_USAGE.get(topic);
+        const usage = isClusterCommand(topic) ? CLUSTER_USAGE[topic] : USAGE_FOR_FILES.get(topic);
         if (name === 'help' && isHelpQuery(rest, usage)) return yield* printHelp(process, rest.join(' '));
         yield* process.print(toBytes(`${usage ?? OVERVIEW}\n`));
         return 0;
       }
       try {
         if (name === 'try') return yield* tryInShell(process, link, rest);
+        if (name === 'confirm') return yield* confirmInShell(process, rest);
         if (name === 'what-if') return yield* whatIfInShell(process, link, rest, (parsed) => contextNamespace(process, parsed));
         if (name === 'test') return yield* runRehearsal(process, link, rest);
         if (!isClusterCommand(name))
@@ -148,7 +152,7 @@ function contextNamespace(process: Process, args: ClusterCommand | WhatIfArgumen
 /** What can follow these words. */
 function choicesFor({ cluster }: ComputerLink, [command, first, ...more]: readonly string[]): readonly string[] {
   const { kernel, machines, store } = cluster.parts;
-  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), ...OWN_CLUSTER_USAGE.keys(), UNDO_FILES];
+  if (command === undefined) return [...Object.keys(CLUSTER_USAGE), ...USAGE_FOR_FILES.keys(), UNDO_FILES];
   if (command === UNDO_FILES) return [];
   if (command === 'fault') return first === undefined ? FAULT_WORDS : faultChoices(cluster, first, more);
   if (command === 'flow') return flowChoices(cluster, more.at(-1) ?? first);

@@ -9,7 +9,7 @@ import { runFetching } from '../../../unix/download.ts';
 import type { Process } from '../../../unix/program.ts';
 import { SOURCE_FLAGS, sourceArguments } from '../../cluster-commands/chart-arguments.ts';
 import { readCommandLine, wholeNumber } from '../../cluster-commands/command-line.ts';
-import { EXIT_CODES } from '../../cluster-commands/rehearsal-arguments.ts';
+import { EXIT_CODES } from '../../runner/result/result.ts';
 import { loadTry } from '../../try/load-try.ts';
 import type { ComputerLink } from '../computer-link.ts';
 import { imagesIn, pathsOf, runningChoice, stepByStep, styled } from './own-cluster.ts';

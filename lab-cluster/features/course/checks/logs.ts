@@ -36,7 +36,7 @@ export const logs = defineCheck({
   },
 });
 
-/** Earlier releases did not print these lines, and their hand-ins must keep their marks. */
+/** A real container would not print these lines, so they must not decide a goal. */
 function isOwnNote(line: string): boolean {
   return isNoteOnOption(line) || line.startsWith('df: kubelab limits ');
 }

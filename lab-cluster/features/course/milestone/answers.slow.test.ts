@@ -7,3 +7,10 @@ test.each(cafeAnswers)('milestone $milestone judges $name', (answer) => {
   const texts = failuresOf(answer, 'own').map(({ text }) => text);
   expect(texts).toEqual(answer.says === undefined ? [] : expect.arrayContaining([expect.stringContaining(answer.says)]));
 });
+
+test('a loss is not blamed on the liveness probe that has restarted a program which an earlier requirement made hang', () => {
+  const shortHook = cafeAnswers.filter(({ milestone, name }) => milestone === 8 && name === 'a short hook');
+  const texts = shortHook.flatMap((answer) => failuresOf(answer, 'all', 4)).map(({ text }) => text);
+  expect(texts).toContainEqual(expect.stringContaining('sleeps 2 s'));
+  expect(texts.join()).not.toContain('Liveness probe failed');
+});

@@ -1,5 +1,5 @@
 // Tests that the film of a check shows what really happened, and that filming changes nothing.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../api/core/pod/types.ts';
 import { judgedState } from '../../../explain/view-model/judged-state.ts';
@@ -47,8 +47,8 @@ function siteFiles({ replicas, isCareful, hasBudget }: { replicas: number; isCar
   return { 'site.yaml': objects.map((object) => JSON.stringify(object)).join('\n---\n') };
 }
 
-test('every dot, pod and count of a film equals the check’s own record, and filming changes no result', () => {
-  fc.assert(
+test('every dot, pod and count of a film equals the check’s own record, and filming changes no result', async () => {
+  await fc.assert(
     fc.property(sites, ({ seed, steps, ...site }) => {
       const rehearsal = { tiers: [{ name: 'site', image: 'nginx' }], entrance: 'service/site', customer: { visit: '/' } };
       const goals = steps.map((step, index) => ({ title: `Goal ${index}`, figures: `Act ${index}`, rehearse: [step] }));

@@ -1,4 +1,5 @@
 // Tests how the zip archives of a class are unpacked: their names, their limits, and damage.
+import { Transform } from 'node:stream';
 import { type Zippable, zipSync } from 'fflate/browser';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Archives } from './archives.ts';
@@ -75,12 +76,13 @@ test.each([
 });
 
 test('refuses a file that is larger than it claims, without inflating the rest', async () => {
-  const passed = vi.spyOn(TransformStreamDefaultController.prototype, 'enqueue');
+  // Node's inflater hands on each piece of its output here.
+  const passed = vi.spyOn(Transform.prototype, 'push');
   onTestFinished(() => passed.mockRestore());
   const packed = claiming(10, 1, zip({ a: new Uint8Array(8 * MIB) }));
   expect(await listed(packed)).toEqual([expect.stringContaining('a: The file cannot be unpacked')]);
   expect(passed).toHaveBeenCalled();
-  expect(passed.mock.calls.reduce((sum, [part]) => sum + (part as Uint8Array).length, 0)).toBeLessThan(MIB);
+  expect(passed.mock.calls.reduce((sum, [part]) => sum + ((part as Uint8Array | null)?.length ?? 0), 0)).toBeLessThan(MIB);
 });
 
 test('refuses a file whose checksum is wrong', async () => {

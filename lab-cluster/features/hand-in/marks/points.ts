@@ -1,11 +1,15 @@
 // Adds up the points of a lesson, a drill or an exam task. The learner's page and the grader share it, so their totals agree. Pure.
-import { earnedPoints, type Goal } from '../../course/lesson.ts';
+import { earnedPoints, type Goal, type Lesson } from '../../course/lesson.ts';
 import type { Score } from '../class/class-types.ts';
 
 /** What a total needs to know of a task. */
 export interface TaskOutline {
   readonly isOptional?: boolean;
   readonly goals: readonly Pick<Goal, 'title' | 'points'>[];
+}
+
+export function outlinesOf({ tasks }: Pick<Lesson, 'tasks'>): readonly TaskOutline[] {
+  return tasks.map(({ isOptional = false, goals }) => ({ isOptional, goals: goals.map(({ title, points }) => ({ title, points })) }));
 }
 
 export type GoalMarks = readonly { readonly isMet: boolean }[];

@@ -7,7 +7,7 @@ import type { Lesson } from '../../course/lesson.ts';
 import type { Progress } from '../../course/progress.ts';
 import { setupOf } from '../../course/revisions/revision.ts';
 import { marksBefore, marksOf, type TaskMarks } from '../lesson-marks.ts';
-import type { TaskOutline } from '../marks/points.ts';
+import { outlinesOf, type TaskOutline } from '../marks/points.ts';
 import type { Begin, Note, Work } from '../work.ts';
 import { type Recording, WorkRecorder } from './work-recorder.ts';
 
@@ -135,13 +135,9 @@ export class LessonRecorder {
 }
 
 function markerOf(lesson: Lesson, earlier: LessonRecording | undefined): Marker {
-  const [{ revision, tasks }, setup, before] = [lesson, setupOf(lesson), earlier?.marker];
+  const [{ revision }, setup, before] = [lesson, setupOf(lesson), earlier?.marker];
   const isSame = before?.release === RELEASE && before.revision === revision && (before.setup ?? setup) === setup;
   // A recording that has ended keeps its marks.
   if (before !== undefined && (isSame || earlier?.recording.end !== undefined)) return before;
-  const outlines = tasks.map(({ isOptional = false, goals }) => ({
-    isOptional,
-    goals: goals.map(({ title, points }) => ({ title, points })),
-  }));
-  return { release: RELEASE, revision, setup, tasks: outlines, ...(earlier && { spansUpdate: true }) };
+  return { release: RELEASE, revision, setup, tasks: outlinesOf(lesson), ...(earlier && { spansUpdate: true }) };
 }

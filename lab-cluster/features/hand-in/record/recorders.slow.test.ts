@@ -1,5 +1,6 @@
 // Tests what the recorders keep, where a rewind continues, and their limits.
 import { expect, test } from 'vitest';
+import type { Pod } from '../../../api/core/pod/types.ts';
 import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { createCluster } from '../../../cluster/create-cluster.ts';
 import { lessonOf } from '../../../testing/course/course.ts';
@@ -132,4 +133,17 @@ test('a generated name or address gets one alias, which finds its object again',
   ]);
   expect(aliases.map((alias) => counterpartOf(alias, cluster))).toEqual(aliases.map((alias) => alias.text));
   expect([aliasesIn(text, cluster, cluster.nowUs, known), aliasesIn(text, cluster, 1, new Set())]).toEqual([[], []]);
+});
+
+test("a container's short id finds the id of that container in a history with other ids", () => {
+  const [own, other] = [1, 99].map((seed) => createCluster({ ...options, seed })) as [Cluster, Cluster];
+  const shortIdIn = (cluster: Cluster): string => {
+    cluster.runUntil(10e6);
+    const proxy = cluster.parts.store.listAt<Pod>('pods').find(({ metadata }) => metadata.name.startsWith('kube-proxy'));
+    return /\/\/(.{13})/.exec(proxy?.status?.containerStatuses?.[0]?.containerID ?? '')?.[1] ?? '';
+  };
+  const [written, expected] = [shortIdIn(own), shortIdIn(other)];
+  const aliases = aliasesIn(`crictl logs ${written}`, own, own.nowUs, new Set());
+  expect(written).not.toBe(expected);
+  expect(aliases.map((alias) => [alias.text, counterpartOf(alias, other)])).toEqual([[written, expected]]);
 });

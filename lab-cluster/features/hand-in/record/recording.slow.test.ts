@@ -36,6 +36,39 @@ test('a lesson with a pause, vi, the editor, a question, an undo, a skip, a rest
   expect([marksIn(grade), grade.notes, grade.tasks[2]?.hint]).toEqual([learner.seen, [], 'The brush is a Secret.']);
 });
 
+test('a lesson that moves between computers after an undo and a skip keeps its marks', async () => {
+  const folder = sampleLesson('lessons/labels');
+  const learner = new Learner('Learner 1', folder);
+  await learner.start();
+  await learner.type('kubectl get pods');
+  await learner.type('kubectl label pods --all chosen=yes');
+  await learner.lab.ask('undoInLesson', null);
+  await learner.move();
+  await learner.type('kubectl label pods --all chosen=yes');
+  await learner.lab.ask('undoInLesson', null);
+  await learner.type('kubectl label $(kubectl get pods -o name | tail -n 1) chosen=yes');
+  await learner.type('kubectl get configmap paint -o yaml | sed s/red/blue/ | kubectl replace -f -');
+  await learner.skip();
+  await learner.move();
+  await learner.lab.ask('answerQuestion', { choice: 0 });
+  await learner.type('kubectl create configmap paint --from-literal=colour=blue');
+  await learner.reload();
+  const grade = gradeHandIn(await learner.handIn('lesson/labels'), [{ folder }]);
+  expect(learner.seen).toEqual(['11', '11', '0', '1']);
+  expect([marksIn(grade), grade.notes]).toEqual([learner.seen, []]);
+});
+
+test('a drill keeps its fault on another computer', async () => {
+  const folder = sampleLesson('drills/stopped');
+  const learner = new Learner('Learner 2', folder);
+  await learner.start();
+  await learner.type('kubectl create configmap note');
+  await learner.move();
+  await learner.type('kubectl create configmap report');
+  const grade = gradeHandIn(await learner.handIn('drill/stopped'), [{ folder }]);
+  expect([learner.seen, marksIn(grade), grade.notes]).toEqual([['011'], ['011'], []]);
+});
+
 test('a drill keeps its fault over a reload, and its marks after its end', async () => {
   const folder = sampleLesson('drills/stopped');
   const learner = new Learner('Learner 2', folder);

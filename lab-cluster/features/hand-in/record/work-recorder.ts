@@ -1,5 +1,4 @@
 // Records the inputs of a learner's clusters, with notes between them. It only appends: an undo begins a new run.
-import { generationOf } from '../../../api/shared/releases/generations.ts';
 import { RELEASE } from '../../../base/release.ts';
 import type { Cluster, ClusterOptions } from '../../../cluster/cluster-types.ts';
 import { inputEntry } from '../../../cluster/time/session-format.ts';
@@ -55,7 +54,7 @@ export class WorkRecorder {
     if (end !== undefined || runs.length >= WORK_LIMITS.runs) return this.stop(TOO_LONG);
     const first = cluster.inputs[firstInput];
     const from = first === undefined ? checkpointOf(cluster) : ([first.eventCount, first.atUs, ''] as const);
-    const own = begin.type === 'rewind' ? {} : learnerOptions({ ...options, generation: generationOf(cluster.parts.kernel) });
+    const own = begin.type === 'rewind' ? {} : learnerOptions(options);
     const { revision } = cluster;
     runs.push({ begin, options: own, from, entries: [], to: from, origin: originOf(options), firstInput, revision, inputEvents: [] });
     this.#cluster = cluster;
@@ -152,11 +151,17 @@ export class WorkRecorder {
   }
 }
 
+/** A recording that continues a work. Its runs have no origin, because their clusters are gone and no rewind can return to them. */
+export function recordingOf({ runs }: Work, startRevision: number): Recording {
+  const recorded = runs.map(({ entries, ...run }) => {
+    return { ...run, entries: entries.map(taggedJson), origin: '', firstInput: 0, revision: startRevision, inputEvents: [] };
+  });
+  return { runs: recorded, characters: recorded.flatMap(({ entries }) => entries).reduce((sum, { length }) => sum + length, 0) };
+}
+
 /** Leaves out all other options, also of a file that has them. */
-export function learnerOptions({ calendarMs, keySecret, rootCertificate, generation }: Run['options']): Run['options'] {
-  return Object.fromEntries(
-    Object.entries({ calendarMs, keySecret, rootCertificate, generation }).filter(([, value]) => value !== undefined),
-  );
+export function learnerOptions({ calendarMs, keySecret, rootCertificate }: Run['options']): Run['options'] {
+  return Object.fromEntries(Object.entries({ calendarMs, keySecret, rootCertificate }).filter(([, value]) => value !== undefined));
 }
 
 /** Whether the history of `cluster` ends within the run, or in the starting state before it. */

@@ -73,7 +73,7 @@ export function applyCopies(dictionary: Bytes, { steps, literals }: Copies, maxB
     from += shift;
     if (taken > given.length || from < 0 || from >= at) throw new Error('a step leaves the text');
     // A copy may overlap its source.
-    for (const end = at + length; at < end; ) bytes[at++] = bytes[from++] ?? 0;
+    for (const end = at + length; at < end;) bytes[at++] = bytes[from++] ?? 0;
   }
   bytes.set(given.subarray(taken), at);
   return bytes.subarray(dictionary.length);

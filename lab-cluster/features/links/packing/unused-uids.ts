@@ -2,17 +2,18 @@
 // so they would double its length. The reader gives these objects new ones.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { createRng } from '../../../base/sim/rng.ts';
+import { isDefaultObject } from '../../../cluster/saved/default-objects.ts';
 import type { SavedState } from '../../../cluster/saved/saved-state.ts';
+import type { PackedState } from '../../../cluster/saved/volumes/packed-state.ts';
 import { taggedJson } from '../../../cluster/time/session-json.ts';
 
-const MARKS = ['kubernetes.io/bootstrapping', 'kube-aggregator.kubernetes.io/automanaged', 'apf.kubernetes.io/autoupdate-spec'];
-
-export function withoutUnusedUids(state: SavedState): SavedState {
+export function withoutUnusedUids(state: PackedState): PackedState {
   const counts = new Map<string, number>();
   for (const [uid] of taggedJson(state).matchAll(/\b[\da-f]{8}-[\da-f-]{27}/g)) counts.set(uid, (counts.get(uid) ?? 0) + 1);
-  return withUids(state, ({ kind, metadata: { uid, labels = {}, annotations = {} } }) =>
-    counts.get(uid) === 1 && (kind === 'Event' || MARKS.some((mark) => mark in labels || mark in annotations)) ? '' : uid,
-  );
+  return withUids(state, (object) => {
+    const { uid } = object.metadata;
+    return counts.get(uid) === 1 && (object.kind === 'Event' || isDefaultObject(object)) ? '' : uid;
+  });
 }
 
 export function withAllUids(state: SavedState): SavedState {
@@ -20,7 +21,7 @@ export function withAllUids(state: SavedState): SavedState {
   return withUids(state, ({ metadata }) => (metadata.uid === '' ? rng.uuid() : metadata.uid));
 }
 
-function withUids(state: SavedState, uidOf: (object: KubeObject) => string): SavedState {
+function withUids<State extends Pick<SavedState, 'etcd'>>(state: State, uidOf: (object: KubeObject) => string): State {
   const keys = state.etcd.keys.map((entry) => {
     const object = entry.value as KubeObject;
     // Users can put any value into etcd, and an encrypted one must stay as it is.

@@ -17,7 +17,7 @@ export interface NamedApplication extends ProjectRequest, Pick<RehearsalRequest,
   readonly from: readonly string[];
 }
 
-export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'notes' | 'choice' | 'sides'> {
+export interface ReadApplication extends Pick<RehearsalRequest, 'namespace' | 'leftOut' | 'needs' | 'root' | 'notes' | 'choice' | 'sides'> {
   readonly images: RehearsalRequest['images'];
   readonly sources: readonly RehearsalSource[];
   readonly from: readonly RehearsalSource[] | undefined;
@@ -58,6 +58,7 @@ export function readApplication(named: NamedApplication, files: SourceFiles, pre
     images: [...(named.images ?? []), ...versions.flatMap((each) => each.images().definitions())],
     leftOut: versions.flatMap(leftOutOf),
     needs: config.needs,
+    root: project.root,
     notes: [...projectNotes(project), ...project.images().matches.map((match) => `The image ${matchText(match, project.root)}.`)],
     ignoredByConfig: String(config.flags?.['test']?.['ignore'] ?? '').match(/[^\s,]+/g) ?? [],
     folders: versions.flatMap(({ folders }) => folders),

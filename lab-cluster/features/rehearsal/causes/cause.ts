@@ -25,6 +25,8 @@ export interface Explanation {
   readonly mistake?: Mistake;
   /** It is not judged, because kubelab has made up this value. */
   readonly madeUp?: MadeUpValue;
+  /** The real program or cluster may behave differently, so it is a question and no finding. */
+  readonly isUnproven?: boolean;
   /** The loss lasts until the scenario ends it. */
   readonly isOpenEnded?: boolean;
 }
@@ -37,7 +39,16 @@ interface Words {
 /** No manifest can prevent these losses. */
 const UNAVOIDABLE: readonly CauseName[] = ['dead-machine', 'previous-version', 'single-copy'];
 /** A rehearsal cannot judge these. Users can, so they may ignore them. */
-const GAPS: readonly CauseName[] = ['assumed-prestop', 'changed-mount', 'left-out', 'no-requests', 'undeclared-port'];
+const GAPS: readonly CauseName[] = [
+  'assumed-prestop',
+  'changed-mount',
+  'job-not-finished',
+  'late-exit',
+  'left-out',
+  'no-requests',
+  'probe-not-run',
+  'undeclared-port',
+];
 
 /** Takes the words of each variant, and returns the functions with which a cause names a variant and its evidence. */
 export function defineWording<T extends Wording<Words>>(wording: T): Causes<Words, T> {

@@ -5,7 +5,7 @@ import { isWithin } from '../../../components/node/images/configured-by.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { isPersistent, type Mount, mountAt, mountsOf } from '../../../manifests/application/hazards/reading/mounts.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { DataFolder, SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { fromMistake, mistakesOf } from './evidence.ts';
@@ -35,7 +35,7 @@ const words = defineWording({
   },
 });
 
-export function whyDataIsLost({ object, data, keptClaim }: SymptomOf<'data-lost'>, run: Run): Explanation {
+export function whyDataIsLost({ object, data, keptClaim }: SymptomOf<'data-lost'>, run: RehearsalRun): Explanation {
   const cause = 'data-not-kept';
   const { folder, placed } = data;
   const mistake = mistakesOf(run, object).find(({ name }) => name === 'data-outside-volume');
@@ -54,7 +54,7 @@ export function whyDataIsLost({ object, data, keptClaim }: SymptomOf<'data-lost'
 }
 
 /** The PersistentVolume of a claim, if it is a folder that each node has for itself. */
-function unpinnedVolume(run: Run, namespace: string | undefined, claim: string): PersistentVolume | undefined {
+function unpinnedVolume(run: RehearsalRun, namespace: string | undefined, claim: string): PersistentVolume | undefined {
   return run.store
     .listAt<PersistentVolume>('persistentvolumes')
     .filter(({ spec }) => spec.hostPath !== undefined && spec.nodeAffinity === undefined)

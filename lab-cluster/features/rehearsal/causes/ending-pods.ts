@@ -2,7 +2,7 @@
 import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { endSettings } from '../run/shared-weakness.ts';
 import type { WorkloadLoss } from '../run/symptom.ts';
 import { followsPods } from '../run/traffic.ts';
@@ -30,7 +30,7 @@ const words = defineWording({
   },
 });
 
-export function whyEndingPodFails(loss: WorkloadLoss, run: Run): Explanation {
+export function whyEndingPodFails(loss: WorkloadLoss, run: RehearsalRun): Explanation {
   if (endsAsPreviousVersion(loss, run)) return { cause: 'previous-version', ...words.oldHooks() };
   const { workload, port, service, pod } = loss;
   const { container, path } = serverOf(workload, port);
@@ -51,7 +51,7 @@ export function whyEndingPodFails(loss: WorkloadLoss, run: Run): Explanation {
 }
 
 /** The pods that end in an upgrade still have the hooks of the previous version. */
-function endsAsPreviousVersion({ object, workload, port }: WorkloadLoss, run: Run): boolean {
+function endsAsPreviousVersion({ object, workload, port }: WorkloadLoss, run: RehearsalRun): boolean {
   if (run.disturbance !== 'update') return false;
   const first = run.store.versionsOf(run.keyOf(object))[0]?.value;
   const old = first && workloadOf(first);

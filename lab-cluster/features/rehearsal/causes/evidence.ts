@@ -6,7 +6,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
 import { type Workload, workloadOf } from '../../../manifests/application/workload.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import type { Failure } from '../../runner/answers.ts';
 import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
@@ -34,7 +34,7 @@ export function preStopSeconds({ lifecycle }: Container): number | undefined {
   return lifecycle?.preStop?.sleep?.seconds ?? (written === undefined ? undefined : Number(written));
 }
 
-export function budgetsOf({ store }: Run, { object, labels }: Workload): readonly KubeObject[] {
+export function budgetsOf({ store }: RehearsalRun, { object, labels }: Workload): readonly KubeObject[] {
   const selects = (budget: KubeObject): boolean =>
     matchesSelector(valueAt(budget, ['spec', 'selector']) as LabelSelector | undefined, labels);
   return store
@@ -43,7 +43,7 @@ export function budgetsOf({ store }: Run, { object, labels }: Workload): readonl
 }
 
 /** The messages of the events about these objects. */
-export function eventsOf({ store }: Run, objects: readonly KubeObject[], reason: string): readonly string[] {
+export function eventsOf({ store }: RehearsalRun, objects: readonly KubeObject[], reason: string): readonly string[] {
   const uids = new Set<unknown>(objects.map(({ metadata }) => metadata.uid));
   const events = store
     .listAt('events')
@@ -51,17 +51,24 @@ export function eventsOf({ store }: Run, objects: readonly KubeObject[], reason:
   return events.map((event) => String(valueAt(event, ['message'])));
 }
 
-/** The same for the other pods of their owners. An evicted pod is gone, so only its generated name tells its owner. */
-export function eventsOfSiblings({ store }: Run, pods: readonly KubeObject[], reason: string): readonly string[] {
+/**
+ * The same for these pods and the other pods of their owners, except those that the run has made hang. An evicted pod is gone, so only its
+ * generated name tells its owner.
+ */
+export function eventsOfReplicas({ store, hungPods }: RehearsalRun, pods: readonly KubeObject[], reason: string): readonly string[] {
+  const uids = new Set<unknown>(pods.map(({ metadata }) => metadata.uid));
   const prefixes = new Set(pods.map(({ metadata }) => `${metadata.namespace}/${metadata.generateName}`));
-  const prefixOf = (event: KubeObject): string =>
-    `${event.metadata.namespace}/${String(valueAt(event, ['involvedObject', 'name'])).replace(/[^-]+$/, '')}`;
-  const events = store.listAt('events').filter((event) => valueAt(event, ['reason']) === reason && prefixes.has(prefixOf(event)));
+  const isWanted = (event: KubeObject): boolean => {
+    const uid = valueAt(event, ['involvedObject', 'uid']);
+    const prefix = String(valueAt(event, ['involvedObject', 'name'])).replace(/[^-]+$/, '');
+    return !hungPods.has(uid) && (uids.has(uid) || prefixes.has(`${event.metadata.namespace}/${prefix}`));
+  };
+  const events = store.listAt('events').filter((event) => valueAt(event, ['reason']) === reason && isWanted(event));
   return events.map((event) => String(valueAt(event, ['message'])));
 }
 
 /** The mistakes of the object, and of the claims that its pods need. Certain ones come first. */
-export function mistakesOf({ application }: Run, object: KubeObject): readonly Mistake[] {
+export function mistakesOf({ application }: RehearsalRun, object: KubeObject): readonly Mistake[] {
   const needed = application.linksOf(object).flatMap(({ role, targets }) => (role === 'needs' && workloadOf(object) ? targets : []));
   const all = [object, ...needed].flatMap((each) => application.mistakesOf(each));
   return all.toSorted((a, b) => Number(b.outcome === 'fails') - Number(a.outcome === 'fails'));

@@ -1,7 +1,11 @@
 // Finds the cause of a symptom. Special causes come first, and the judge explains the rest.
+import { disagreementIn } from '../../../explain/judge/cause.ts';
+import { hasDisagreeingProbe } from '../../../explain/judge/causes/port-disagreement.ts';
+import { isDown } from '../../../explain/judge/settled/workload-state.ts';
 import { hasFinding } from '../../../explain/judge/why-types.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
 import { failureOfTraffic, ruledOn } from '../../runner/answers.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Loss, Symptom, SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { whyDataIsLost } from './data.ts';
@@ -20,13 +24,31 @@ const words = defineWording({
   unsettled: () => ({ because: 'its pods did not settle, and kubelab has not found the cause' }),
 });
 
-export function findCause(symptom: Symptom, run: Run): Explanation {
+const START_FAILURES: readonly Explanation['cause'][] = ['broken', 'keeps-restarting'];
+const WRONG_ADDRESSES: readonly unknown[] = ['missing-service', 'missing-service-port'];
+
+export function findCause(symptom: Symptom, run: RehearsalRun): Explanation {
   const found = specialCause(symptom, run) ?? askJudge(symptom, run);
   // The simulation itself may be the reason, so this is neither a finding nor a pass.
-  return found ?? { cause: 'unexplained', ...(symptom.type === 'loss' ? words.lost(symptom) : words.unsettled()) };
+  if (found === undefined) return { cause: 'unexplained', ...(symptom.type === 'loss' ? words.lost(symptom) : words.unsettled()) };
+  return START_FAILURES.includes(found.cause) && restsOnPlaceholder(symptom, run) ? { ...found, isUnproven: true } : found;
 }
 
-function specialCause(symptom: Symptom, run: Run): Explanation | undefined {
+/** As in `kubelab try`, only the real program could settle a port that disagrees, or show that it uses an address in its settings. */
+function restsOnPlaceholder(symptom: Symptom, run: RehearsalRun): boolean {
+  return [symptom.type === 'loss' ? symptom.service : [], symptom.object ?? []].flat().some((object) => {
+    const { why, ruling } = ruledOn(run.cluster, run.keyOf(object)) ?? {};
+    if (disagreementIn(why?.cause) !== undefined) return true;
+    const isPlaceholder = run.application.assumptionsOf(object).some(({ about }) => about === 'image');
+    const workload = workloadOf(object);
+    if (!isPlaceholder || workload === undefined) return false;
+    // Between two restarts, the pod is ready and the judge has no failed probe to explain.
+    if (run.podsOf(workload).some((pod) => hasDisagreeingProbe(pod, run.cluster.whySource()))) return true;
+    return !isDown(object) && WRONG_ADDRESSES.includes(ruling?.mistake?.name);
+  });
+}
+
+function specialCause(symptom: Symptom, run: RehearsalRun): Explanation | undefined {
   switch (symptom.type) {
     case 'loss':
       return whyRequestIsLost(symptom, run);
@@ -37,7 +59,7 @@ function specialCause(symptom: Symptom, run: Run): Explanation | undefined {
     case 'late-namespace':
       return lateNamespace(symptom);
     case 'bad-answer':
-      return { cause: 'broken', ...fromFailure(symptom.failure) };
+      return { cause: 'broken', isUnproven: symptom.failure.certainty === 'unproven', ...fromFailure(symptom.failure) };
     case 'closed-port':
       return whyPortIsClosed(symptom);
     case 'not-evicted':
@@ -49,12 +71,12 @@ function specialCause(symptom: Symptom, run: Run): Explanation | undefined {
   }
 }
 
-function whyHookFails(symptom: SymptomOf<'stuck'>, run: Run): Explanation {
+function whyHookFails(symptom: SymptomOf<'stuck'>, run: RehearsalRun): Explanation {
   return outsideCause(symptom, run) ?? failedHook(askJudge(symptom, run));
 }
 
 /** Takes the answer of `why` with the mistake that it names, or else the cause of the failed request. */
-function askJudge(symptom: Symptom, run: Run): Explanation | undefined {
+function askJudge(symptom: Symptom, run: RehearsalRun): Explanation | undefined {
   const loss = symptom.type === 'loss' ? symptom : undefined;
   for (const object of [loss?.service ?? [], symptom.object ?? []].flat()) {
     const answer = ruledOn(run.cluster, run.keyOf(object));

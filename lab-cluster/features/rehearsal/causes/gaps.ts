@@ -1,9 +1,10 @@
 // Explains what a rehearsal could not try, or could not prove.
 import { safe } from '../../../base/text/repair-harm.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
+import { pendingQuestion, pendingWords } from '../../runner/watch/pending.ts';
 import { hasStandInDefinition } from '../run/custom-kinds.ts';
 import { type Obstacle, obstacleFacts, obstacleText } from '../run/obstacles.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 
@@ -16,6 +17,7 @@ const words = defineWording({
     because: `a part of it is missing. ${part.text}`,
     advice: safe('To judge only the rest, ignore left-out'),
   }),
+  pending: ({ pending }: SymptomOf<'pending'>) => pendingWords(pending),
   noService: ({ port, object }: SymptomOf<'unasked'>) => ({
     because:
       port === undefined
@@ -44,7 +46,10 @@ const words = defineWording({
   },
 });
 
-export function explainGap(gap: SymptomOf<'untried' | 'left-out' | 'unasked' | 'assumed-hook' | 'mount-changed'>, run: Run): Explanation {
+export function explainGap(
+  gap: SymptomOf<'untried' | 'left-out' | 'unasked' | 'assumed-hook' | 'mount-changed' | 'pending'>,
+  run: RehearsalRun,
+): Explanation {
   switch (gap.type) {
     case 'untried':
       return gap.object !== undefined && hasStandInDefinition(run, gap.object)
@@ -52,6 +57,10 @@ export function explainGap(gap: SymptomOf<'untried' | 'left-out' | 'unasked' | '
         : { cause: 'not-tried', facts: obstacleFacts(gap.obstacle), ...words.hindered(gap.obstacle) };
     case 'left-out':
       return { cause: 'left-out', facts: [run.setup.leftOut?.findIndex((part) => part === gap.part)], ...words.missingPart(gap) };
+    case 'pending': {
+      const { name, field } = pendingQuestion(gap.pending);
+      return { cause: name, field, ...words.pending(gap) };
+    }
     case 'unasked':
       return { cause: 'no-requests', ...words.noService(gap) };
     case 'assumed-hook':

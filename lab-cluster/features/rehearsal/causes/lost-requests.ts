@@ -5,7 +5,7 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
 import { holdsOwnData } from '../run/data-folders.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Loss, WorkloadLoss } from '../run/symptom.ts';
 import { serverOf, wantedPods } from '../run/workloads.ts';
 import { defineWording, type Explanation } from './cause.ts';
@@ -41,7 +41,7 @@ const words = defineWording({
   }),
 });
 
-export function whyRequestIsLost(loss: Loss, run: Run): Explanation | undefined {
+export function whyRequestIsLost(loss: Loss, run: RehearsalRun): Explanation | undefined {
   const { workload } = loss;
   const served = workload && { ...loss, workload };
   return (
@@ -55,14 +55,14 @@ export function whyRequestIsLost(loss: Loss, run: Run): Explanation | undefined 
   );
 }
 
-function byFate(loss: WorkloadLoss, run: Run): Explanation | undefined {
+function byFate(loss: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   if (loss.fate === 'no-pods') return whyNoPodIsReady(loss, run) ?? lostDns(run);
   if (loss.fate === 'closed') return lostDns(run) ?? readyTooEarly(loss, run);
   return loss.fate === 'ending' ? whyEndingPodFails(loss, run) : undefined;
 }
 
 /** A Service that publishes unready pods sends requests to those that start, end or have died. */
-function deadEndpoints(loss: WorkloadLoss, run: Run): Explanation | undefined {
+function deadEndpoints(loss: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   const { service, fate } = loss;
   if (service.spec.publishNotReadyAddresses !== true || run.disturbance === 'none') return undefined;
   if (fate !== 'closed' && fate !== 'ending') return undefined;
@@ -70,7 +70,7 @@ function deadEndpoints(loss: WorkloadLoss, run: Run): Explanation | undefined {
 }
 
 /** An upgrade changes a Service at once, while its pods change one by one. */
-function changedService(loss: Loss, run: Run): Explanation | undefined {
+function changedService(loss: Loss, run: RehearsalRun): Explanation | undefined {
   if (run.disturbance !== 'update') return undefined;
   const { service, fate, pod, port } = loss;
   const first = run.store.versionsOf(run.keyOf(service))[0]?.value;
@@ -81,19 +81,19 @@ function changedService(loss: Loss, run: Run): Explanation | undefined {
 }
 
 /** The only pod of a database cannot be replaced without a pause. More replicas would not share its data. */
-function singleCopy(loss: WorkloadLoss, run: Run): Explanation | undefined {
+function singleCopy(loss: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   if (loss.fate !== 'no-pods' && !run.deadNodes.has(loss.pod?.spec.nodeName ?? '')) return undefined;
   if (run.disturbance === 'none' || wantedPods(loss) !== 1 || !holdsOwnData(run, loss.workload)) return undefined;
   return { cause: 'single-copy', isOpenEnded: run.disturbance === 'power-loss', ...words.holdsData() };
 }
 
 /** Pods on living machines have failed while a pod of the cluster's DNS was dead, so the cluster may be the reason. */
-function lostDns(run: Run): Explanation | undefined {
+function lostDns(run: RehearsalRun): Explanation | undefined {
   const servers = run.store.listAt<Pod>('pods').filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns');
   return servers.some(({ spec }) => run.deadNodes.has(spec.nodeName ?? '')) ? { cause: 'lost-dns', ...words.deadDns() } : undefined;
 }
 
-function readyTooEarly({ workload, port, pod }: WorkloadLoss, run: Run): Explanation | undefined {
+function readyTooEarly({ workload, port, pod }: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   const { container, path } = serverOf(workload, port);
   const { name } = container;
   const hasRestarted = pod !== undefined && lastingStatuses(pod).some((status) => status.name === name && status.restartCount > 0);

@@ -4,7 +4,7 @@ import { safe } from '../../../base/text/repair-harm.ts';
 import { objectNameOf } from '../../../manifests/application/object-names.ts';
 import type { MadeUpValue } from '../../../manifests/project/values/made-up-uses.ts';
 import { madeUpIn, requestFor } from '../../../manifests/project/values/made-up.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Symptom } from '../run/symptom.ts';
 import { defineWording, type Explanation, verdictOf } from './cause.ts';
 
@@ -13,7 +13,7 @@ const words = defineWording({
 });
 
 /** What to report in place of a finding. Undefined if the finding holds with any value. */
-export function excuseFor(explanation: Explanation, symptom: Symptom, run: Run): Explanation | undefined {
+export function excuseFor(explanation: Explanation, symptom: Symptom, run: RehearsalRun): Explanation | undefined {
   const { cause: name, object = symptom.object, field = [], mistake } = explanation;
   if (verdictOf(name) !== 'finding' || object === undefined) return undefined;
   const { release } = run.setup;

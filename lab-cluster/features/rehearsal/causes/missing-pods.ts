@@ -8,7 +8,7 @@ import { autoscalersOf } from '../../../manifests/application/hazards/reading/re
 import { titleOf } from '../../../manifests/application/object-names.ts';
 import { type Workload, workloadOf } from '../../../manifests/application/workload.ts';
 import { dataFoldersOf } from '../run/data-folders.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { SymptomOf, WorkloadLoss } from '../run/symptom.ts';
 import { wantedPods } from '../run/workloads.ts';
 import { defineWording, type Explanation } from './cause.ts';
@@ -43,18 +43,18 @@ const words = defineWording({
   together: (deadNodes: number) => ({ because: `all its pods could land ${placeText(deadNodes)}` }),
 });
 
-export function barePod({ kind }: KubeObject, run: Run): Explanation | undefined {
+export function barePod({ kind }: KubeObject, run: RehearsalRun): Explanation | undefined {
   return kind === 'Pod' && run.disturbance !== 'none' ? { cause: 'bare-pod', ...words.noController() } : undefined;
 }
 
-export function whyNoPodIsReady({ workload }: WorkloadLoss, run: Run): Explanation | undefined {
+export function whyNoPodIsReady({ workload }: WorkloadLoss, run: RehearsalRun): Explanation | undefined {
   const ofStrategy = run.disturbance === 'update' ? allPodsReplaced(workload) : undefined;
   return (
     ofStrategy ?? singleReplica(workload, run) ?? (run.disturbance === 'eviction' ? weakBudget(workload, run) : notSpread(workload, run))
   );
 }
 
-export function whyNotEvicted({ object }: SymptomOf<'not-evicted'>, run: Run): Explanation | undefined {
+export function whyNotEvicted({ object }: SymptomOf<'not-evicted'>, run: RehearsalRun): Explanation | undefined {
   const workload = workloadOf(object);
   const budgets = workload === undefined ? [] : budgetsOf(run, workload);
   const budget = budgets.at(-1);
@@ -83,7 +83,7 @@ function allPodsReplaced({ object }: Workload): Explanation | undefined {
   return stopsAll ? { cause, field, ...words.allUnavailable(most) } : undefined;
 }
 
-function singleReplica(workload: Workload, run: Run): Explanation | undefined {
+function singleReplica(workload: Workload, run: RehearsalRun): Explanation | undefined {
   const { object, containers } = workload;
   // A rolling update of a Deployment starts the new pod first.
   const startsNewPodFirst = run.disturbance === 'update' && object.kind === 'Deployment';
@@ -96,14 +96,14 @@ function singleReplica(workload: Workload, run: Run): Explanation | undefined {
   return { cause: 'single-replica', ...place, ...words.onePod({ hasAutoscaler: scaler !== undefined, mayHaveState }) };
 }
 
-function weakBudget(workload: Workload, run: Run): Explanation {
+function weakBudget(workload: Workload, run: RehearsalRun): Explanation {
   const [budget] = budgetsOf(run, workload);
   if (budget === undefined) return { cause: 'no-budget', field: ['spec', 'replicas'], ...words.noBudget() };
   return { cause: 'loose-budget', object: budget, field: limitOf(budget).field, ...words.allowsAll(budget) };
 }
 
 /** All its pods were on the machines that died. */
-function notSpread(workload: Workload, run: Run): Explanation | undefined {
+function notSpread(workload: Workload, run: RehearsalRun): Explanation | undefined {
   const deadNodes = run.deadNodes.size;
   if (deadNodes === 0 || !run.podsOf(workload).every(({ spec }) => run.deadNodes.has(spec.nodeName ?? ''))) return undefined;
   const { spec, path } = workload;

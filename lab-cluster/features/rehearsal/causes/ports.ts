@@ -1,7 +1,7 @@
 // Explains a port of a Service that leads to no server. If no container declares it, the real program may still listen there.
 import { safe } from '../../../base/text/repair-harm.ts';
 import type { Mistake } from '../../../manifests/application/model-types.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Loss, SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { fromMistake } from './evidence.ts';
@@ -22,7 +22,7 @@ export function whyPortIsClosed({ link }: SymptomOf<'closed-port'>): Explanation
 }
 
 /** Only losses at rest count. Otherwise `--ignore` would also accept the requests that a scenario loses. */
-export function undeclaredTarget(loss: Loss, run: Run): Explanation | undefined {
+export function undeclaredTarget(loss: Loss, run: RehearsalRun): Explanation | undefined {
   if (loss.fate === 'no-pods' || run.disturbance !== 'none') return undefined;
   const used = run.application.linksOf(loss.service).filter(({ part }) => part === String(loss.port));
   const mistake = used.flatMap((link) => (link.state === 'broken' ? link.mistake : [])).find(({ name }) => name === 'port-not-declared');

@@ -3,22 +3,19 @@ import { isServedGroup } from '../../../api/registry.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { safe } from '../../../base/text/repair-harm.ts';
-import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 import { titleOf } from '../../../manifests/application/object-names.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
 import { definitionsIn, explainRefusal, type RefusedFile, refusalText } from '../../../manifests/project/refused-file.ts';
 import { itemsAt } from '../../../manifests/project/release.ts';
 import { missingKind } from '../run/custom-kinds.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { ADD_OPERATOR } from './gaps.ts';
 
 const words = defineWording({
   unknownGroup: (group: string) => ({ because: `the cluster does not know the kinds of ${group}`, advice: ADD_OPERATOR }),
-  rejected: ({ refused, secrets }: { refused: RefusedFile; secrets: readonly KubeObject[] }) => ({
-    because: `it is rejected: ${hidingValuesOf(secrets)(refusalText(refused))}`,
-  }),
+  rejected: (refused: RefusedFile) => ({ because: `it is rejected: ${refusalText(refused)}` }),
   definedKind: ({ definition, version }: { definition: KubeObject; version: string | undefined }) => {
     const title = titleOf(definition);
     const listed = itemsAt(definition, ['spec', 'versions']).find((each) => valueAt(each, ['name']) === version);
@@ -36,15 +33,14 @@ const words = defineWording({
   }),
 });
 
-export function whyRejected({ object, manifest = object, field, message }: SymptomOf<'rejected'>, run: Run): Explanation {
+export function whyRejected({ object, manifest = object, field, message }: SymptomOf<'rejected'>, run: RehearsalRun): Explanation {
   const { group = '', version, definition } = missingKind(run, message) ?? {};
   const needsOperator = group.includes('.') && !isServedGroup(group) && definition === undefined;
   if (needsOperator) return { cause: 'unknown-kind', facts: [group], ...words.unknownGroup(group) };
   const { release } = run.setup;
   const refused = explainRefusal({ manifest, field, message }, release, definitionsIn(release, run.store.release));
-  const secrets = object?.kind === 'Secret' ? [object] : [];
   const advice = definition && words.definedKind({ definition, version });
-  return { cause: 'rejected', field, place: refused.place, ...words.rejected({ refused, secrets }), ...advice };
+  return { cause: 'rejected', field, place: refused.place, ...words.rejected(refused), ...advice };
 }
 
 /** `found` says why the hook's pod fails. */

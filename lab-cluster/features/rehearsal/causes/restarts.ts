@@ -8,10 +8,11 @@ import type { Ruled } from '../../../explain/judge/settled/ruling.ts';
 import { imageOf } from '../../../manifests/application/hazards/reading/image-facts.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { ruledOn } from '../../runner/answers.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
-import { eventsOf, eventsOfSiblings, fromAnswer, fromMistake } from './evidence.ts';
+import { eventsOfReplicas, fromAnswer, fromMistake } from './evidence.ts';
+import { withoutSecretValues } from '../../../explain/judge/hidden-secrets.ts';
 
 const words = defineWording({
   givesUp: (probe: { kind: string; container: string; allowed: number; needed: number; isKnown: boolean }) => {
@@ -24,7 +25,7 @@ const words = defineWording({
 });
 
 /** The kubelet kills a container for a failed probe before its program has started. */
-export function impatientProbe(object: KubeObject, run: Run): Explanation | undefined {
+export function impatientProbe(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const ends = restartedPods(run, object).flatMap(({ why }) => why.cause ?? []);
   for (const { container, path } of workloadOf(object)?.containers ?? []) {
     const kind = container.startupProbe === undefined ? 'liveness' : 'startup';
@@ -38,7 +39,7 @@ export function impatientProbe(object: KubeObject, run: Run): Explanation | unde
   return undefined;
 }
 
-export function keepsRestarting(symptom: SymptomOf<'stuck' | 'loss'>, run: Run): Explanation | undefined {
+export function keepsRestarting(symptom: SymptomOf<'stuck' | 'loss'>, run: RehearsalRun): Explanation | undefined {
   const isAtRest = symptom.type === 'stuck' && run.disturbance === 'none' && symptom.object.kind !== 'Pod';
   // A probe that waits for a dead machine has another cause.
   const isOfScenario = (line: string): boolean => run.disturbance === 'power-loss' && reports(line, 'probe-timed-out');
@@ -52,15 +53,18 @@ export function keepsRestarting(symptom: SymptomOf<'stuck' | 'loss'>, run: Run):
   const workload = workloadOf(symptom.object);
   if (workload === undefined) return undefined;
   const pods = [...run.podsOf(workload), ...(symptom.type === 'loss' && symptom.pod ? [symptom.pod] : [])];
-  const messagesOf = (reason: string): readonly string[] => [...eventsOf(run, pods, reason), ...eventsOfSiblings(run, pods, reason)];
+  const messagesOf = (reason: string): readonly string[] => eventsOfReplicas(run, pods, reason);
   const kill = probeKillIn(workload, messagesOf, () => run.application);
   if (kill === undefined || isOfScenario(kill.evidence)) return undefined;
-  return { cause: 'keeps-restarting', ...(kill.mistake ? fromMistake(kill.mistake) : { field: kill.field, ...words.killed(kill) }) };
+  if (kill.mistake !== undefined) return { cause: 'keeps-restarting', ...fromMistake(kill.mistake) };
+  const evidence = withoutSecretValues(kill.evidence, symptom.object, run.cluster.whySource());
+  return { cause: 'keeps-restarting', field: kill.field, ...words.killed({ container: kill.container, evidence }) };
 }
 
 /** In the middle of a scenario, the answer about the workload would be about any pod that is starting. */
-function restartedPods(run: Run, object: KubeObject): readonly Ruled[] {
+function restartedPods(run: RehearsalRun, object: KubeObject): readonly Ruled[] {
   const hasEnded = (pod: Pod): boolean => lastingStatuses(pod).some(({ restartCount, state }) => restartCount > 0 || state?.terminated);
   const pods = workloadOf(object) === undefined ? [] : run.podsOf({ object });
-  return pods.filter(hasEnded).flatMap((pod) => ruledOn(run.cluster, run.keyOf(pod)) ?? []);
+  const ended = pods.filter((pod) => hasEnded(pod) && !run.hungPods.has(pod.metadata.uid));
+  return ended.flatMap((pod) => ruledOn(run.cluster, run.keyOf(pod)) ?? []);
 }

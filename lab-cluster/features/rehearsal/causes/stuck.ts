@@ -7,7 +7,7 @@ import { exceededQuotaIn } from '../../../explain/judge/kubernetes-messages.ts';
 import type { Why } from '../../../explain/judge/why-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { ruledOn } from '../../runner/answers.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { SymptomOf } from '../run/symptom.ts';
 import { defineWording, type Explanation } from './cause.ts';
 import { eventsOf, fromMistake, mistakesOf } from './evidence.ts';
@@ -38,7 +38,7 @@ const words = defineWording({
   }),
 });
 
-export function whyStuck(stuck: Stuck, run: Run): Explanation | undefined {
+export function whyStuck(stuck: Stuck, run: RehearsalRun): Explanation | undefined {
   const { object } = stuck;
   return (
     barePod(object, run) ??
@@ -53,11 +53,11 @@ export function whyStuck(stuck: Stuck, run: Run): Explanation | undefined {
 }
 
 /** A real cluster may have what the pods lack here. */
-export function outsideCause(stuck: Stuck, run: Run): Explanation | undefined {
+export function outsideCause(stuck: Stuck, run: RehearsalRun): Explanation | undefined {
   return outsideObject(stuck, run) ?? localImage(stuck.object, run) ?? outsideSimulation(stuck.object, run);
 }
 
-function outsideObject({ object, isHook }: Stuck, run: Run): Explanation | undefined {
+function outsideObject({ object, isHook }: Stuck, run: RehearsalRun): Explanation | undefined {
   const { mistake, absent } = ruledOn(run.cluster, run.keyOf(object))?.ruling ?? {};
   if (mistake === undefined || absent !== 'dependency') return undefined;
   // A hook can run before helm creates the other objects of its chart.
@@ -68,7 +68,7 @@ function outsideObject({ object, isHook }: Stuck, run: Run): Explanation | undef
 }
 
 /** No registry provides the image. Real nodes may have it, for example after `kind load`. */
-function localImage(object: KubeObject, run: Run): Explanation | undefined {
+function localImage(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const workload = workloadOf(object);
   if (workload === undefined || mistakesOf(run, object).some(({ name }) => name === 'image-cannot-be-pulled')) return undefined;
   const waiting = run
@@ -85,18 +85,18 @@ function localImage(object: KubeObject, run: Run): Explanation | undefined {
 }
 
 /** With `Always`, a node does not use its own copy. */
-function mayBeOnNodes(run: Run, container: Container): boolean {
+function mayBeOnNodes(run: RehearsalRun, container: Container): boolean {
   return container.imagePullPolicy === 'Never' || (container.imagePullPolicy !== 'Always' && isUnpublished(run, container));
 }
 
 /** A name such as `my-api:1`, which has no registry and is no official image. */
-function isUnpublished({ cluster }: Run, { image = '' }: Container): boolean {
+function isUnpublished({ cluster }: RehearsalRun, { image = '' }: Container): boolean {
   const found = cluster.parts.images.find(image);
   return found !== undefined && 'missing' in found && found.missing === 'repository';
 }
 
 /** The reason lies in the simulated cluster: its nodes, its storage or its programs. */
-function outsideSimulation(object: KubeObject, run: Run): Explanation | undefined {
+function outsideSimulation(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const why = run.disturbance === 'none' || run.setup.previous ? run.cluster.why(run.keyOf(object)) : undefined;
   if (why === undefined) return undefined;
   if (why.isUnserved) return { cause: 'outside-simulation', ...words.unserved(why) };
@@ -106,7 +106,7 @@ function outsideSimulation(object: KubeObject, run: Run): Explanation | undefine
   return origin === 'gap' || isUncertain ? { cause: 'outside-simulation', ...words.uncertain(why) } : undefined;
 }
 
-function heldDisk(object: KubeObject, run: Run): Explanation | undefined {
+function heldDisk(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const cause = 'disk-blocks-update';
   if (run.disturbance !== 'update' || valueAt(object, ['spec', 'strategy', 'type']) !== 'RollingUpdate') return undefined;
   const mistake = mistakesOf(run, object).find(({ name }) => name === cause);
@@ -115,7 +115,7 @@ function heldDisk(object: KubeObject, run: Run): Explanation | undefined {
   return isWaiting ? { cause, field: ['spec', 'strategy'], ...words.heldDisk() } : undefined;
 }
 
-function fullQuota(object: KubeObject, run: Run): Explanation | undefined {
+function fullQuota(object: KubeObject, run: RehearsalRun): Explanation | undefined {
   const owners = [object, ...run.store.listAt('replicasets').filter((set) => run.ownerOf(set) === run.keyOf(object))];
   const { name, resource = '', amounts } = exceededQuotaIn(eventsOf(run, owners, 'FailedCreate').join('\n')) ?? {};
   const quota = run.store.objectAt(`resourcequotas/${object.metadata.namespace}/${name}`);

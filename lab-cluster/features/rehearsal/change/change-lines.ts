@@ -1,10 +1,10 @@
 // Words the effects of an upgrade for the report of a rehearsal.
 import { listed } from '../../../base/text/phrases.ts';
 import { effectTitles } from '../../change/change-types.ts';
-import { acceptingFlag, levelOf, placeText } from '../../change/report/summary.ts';
+import { acceptingHint, levelOf, placeText } from '../../change/report/summary.ts';
 import type { RehearsedChange, RehearsedEffect, ReportLine } from '../rehearsal-types.ts';
 
-const TONES = { fails: 'bad', risky: 'risky', accepted: 'plain', harmless: 'plain' } as const;
+const TONES = { fails: 'bad', question: 'risky', risky: 'risky', accepted: 'plain', harmless: 'plain' } as const;
 
 export function changeLines(change: RehearsedChange, showPath: (path: string) => string): readonly ReportLine[] {
   const { tools, effects } = change;
@@ -15,8 +15,8 @@ export function changeLines(change: RehearsedChange, showPath: (path: string) =>
     if (kind !== effects[index - 1]?.kind) lines.push({ text: `  ${effectTitles[kind]}`, tone: 'strong' });
     const where = place === undefined ? '' : `${placeText({ ...place, file: showPath(place.file) })}: `;
     lines.push({ text: `    ${where}${effectText(effect)}${fails ? ` [${kind}]` : ''}`, tone: TONES[levelOf(effect)] });
-    const flag = acceptingFlag(effect);
-    for (const step of [advice && `${advice}.`, flag && `If you intend this: ${flag}`])
+    const hint = acceptingHint(effect);
+    for (const step of [advice && `${advice}.`, hint && `${hint.lead} ${hint.flag}`])
       if (step) lines.push({ text: `      → ${step}`, tone: 'plain' });
   }
   return lines;

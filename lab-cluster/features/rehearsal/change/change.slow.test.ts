@@ -88,10 +88,13 @@ test('accepts one deletion by name, reports the other in each format, and replay
   expect([then?.value?.metadata.name, cluster.objectAt(object)]).toEqual(['b', undefined]);
 });
 
-test('offers no replay for an effect that only the files show, and asks to review it', async () => {
+test('offers no replay for an effect that only the files show, and leaves its question open', async () => {
   const blocked = flux('targetNamespace: default, dependsOn: [{name: gone}]');
   const report = await rehearsed({ ...flux(), ...plain(claim('a')) }, { ...blocked, ...plain(claim('a') + claim('b')) });
-  expect(reportLines(report, shown).at(-1)).toEqual({ text: expect.stringMatching(/^Passed.*effects to review/), tone: 'risky' });
+  expect(reportLines(report, shown).at(-1)).toEqual({
+    text: expect.stringMatching(/^Open questions.*1 question to answer/),
+    tone: 'risky',
+  });
   expect(report.change?.effects.map(({ kind, instant }) => [kind, instant !== undefined])).toEqual([
     ['may-fail', false],
     ['changed', true],

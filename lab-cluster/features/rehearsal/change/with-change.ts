@@ -53,12 +53,22 @@ export function withChange(round: Round, tried: TriedChange, ignored: readonly s
       what: 'A part of the change is not judged',
     };
   });
+  const questions = effects
+    .filter(({ isQuestion }) => isQuestion)
+    .map(
+      ({ text, object, place }): Reported => ({
+        ...entryOf(text, object, place),
+        cause: 'not-tried',
+        verdict: 'not-judged',
+        what: 'The change leaves a question open',
+      }),
+    );
   const weaknesses = round.seen.filter((each) => isOld(each) || shared.includes(each));
   const sharedWeaknesses = weaknesses.map(({ cause, what, because, scenarios }) => ({ cause, what, because, scenarios }));
   const { notJudged: _notJudged, assumptions: _assumptions, ...facts } = tried;
   const sharedLosses = [...new Set(shared.map(({ cause, object }) => `${cause}:${object?.name}`))];
   return {
-    seen: [...seen, ...unnamed.map(findingOf), ...unjudged],
+    seen: [...seen, ...unnamed.map(findingOf), ...questions, ...unjudged],
     change: { ...facts, effects, sharedLosses, sharedWeaknesses },
   };
 }

@@ -9,13 +9,13 @@ import type { Explanation } from '../causes/cause.ts';
 import { budgetsOf, preStopSeconds } from '../causes/evidence.ts';
 import { dataFoldersOf } from '../run/data-folders.ts';
 import { ZONE_KEY } from '../run/placement.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { followsPods, servicesOf } from '../run/traffic.ts';
 import { serverOf } from '../run/workloads.ts';
 import { safeSleepSeconds } from '../variations.ts';
 import { editing, joined, type RepairPlan } from './repair.ts';
 
-export function repairOfLoss(explanation: Explanation, workload: Workload, port: number, run: Run): RepairPlan | undefined {
+export function repairOfLoss(explanation: Explanation, workload: Workload, port: number, run: RehearsalRun): RepairPlan | undefined {
   switch (explanation.cause) {
     case 'no-prestop':
     case 'short-prestop':
@@ -36,7 +36,7 @@ export function repairOfLoss(explanation: Explanation, workload: Workload, port:
 }
 
 /** Keeps the containers of an ending pod running until rules and load balancers have followed. */
-function preStopSleep(workload: Workload, port: number, run: Run): RepairPlan | undefined {
+function preStopSleep(workload: Workload, port: number, run: RehearsalRun): RepairPlan | undefined {
   const { object, spec, path, containers } = workload;
   const server = serverOf(workload, port);
   const hook = server.container.lifecycle?.preStop;
@@ -65,7 +65,7 @@ function readinessProbe(workload: Workload, port: number): RepairPlan {
 }
 
 /** Adds a second pod, with the rules that keep one of the two running. */
-function secondReplica({ object, field = [] }: Explanation, workload: Workload, run: Run): RepairPlan | undefined {
+function secondReplica({ object, field = [] }: Explanation, workload: Workload, run: RehearsalRun): RepairPlan | undefined {
   // Two pods would pass the second run even if each had only half of the data.
   if (dataFoldersOf(run, workload).length > 0) return undefined;
   const isSpread = workload.spec.topologySpreadConstraints?.some(({ topologyKey }) => topologyKey === ZONE_KEY) === true;
@@ -94,7 +94,7 @@ function spread(workload: Workload): RepairPlan {
 }
 
 /** Lets drains evict one pod at a time. Undefined if the workload has a budget. */
-function addBudget(workload: Workload, run: Run): RepairPlan | undefined {
+function addBudget(workload: Workload, run: RehearsalRun): RepairPlan | undefined {
   if (budgetsOf(run, workload).length > 0) return undefined;
   const { release } = run.setup;
   const object = objectNameOf(workload.object);

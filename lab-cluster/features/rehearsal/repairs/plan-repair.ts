@@ -7,13 +7,13 @@ import { RECREATE } from '../../../manifests/application/hazards/reading/replica
 import type { Repair } from '../../../manifests/application/model-types.ts';
 import { allowOneEviction, waitForStart } from '../../../manifests/application/shared-repairs.ts';
 import type { Explanation } from '../causes/cause.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { Symptom } from '../run/symptom.ts';
 import { repairOfLoss } from './lost-requests.ts';
 import { editing, type RepairPlan } from './repair.ts';
 
 /** Undefined if the cause has no repair, or if that does not fit this case. */
-export function planRepair(explanation: Explanation, symptom: Symptom, run: Run): RepairPlan | undefined {
+export function planRepair(explanation: Explanation, symptom: Symptom, run: RehearsalRun): RepairPlan | undefined {
   const { cause, object, field = [], mistake } = explanation;
   switch (cause) {
     case 'broken':

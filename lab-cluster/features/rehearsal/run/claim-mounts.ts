@@ -3,7 +3,7 @@ import type { Pod } from '../../../api/core/pod/types.ts';
 import { absolutePath, mountAt } from '../../../manifests/application/hazards/reading/mounts.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
 import { containerTable } from '../../../components/node/runtime/container-table.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 
 export interface RunningMount {
   readonly at: string;
@@ -22,7 +22,7 @@ export interface MountedPath {
 }
 
 /** A block device counts as a mount. Only a pod has the names of the claims that a StatefulSet makes from its templates. */
-export function runningMounts({ cluster }: Run, { metadata, spec, status }: Pod, name: string): readonly RunningMount[] {
+export function runningMounts({ cluster }: RehearsalRun, { metadata, spec, status }: Pod, name: string): readonly RunningMount[] {
   const isIt = (container: { readonly name: string }): boolean => container.name === name;
   const { volumeMounts = [], volumeDevices = [] } = spec.containers.find(isIt) ?? spec.initContainers?.find(isIt) ?? {};
   const id = (status?.containerStatuses?.find(isIt) ?? status?.initContainerStatuses?.find(isIt))?.containerID?.split('://')[1];

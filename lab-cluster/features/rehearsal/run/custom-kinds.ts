@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { groupOf } from '../../../api/custom/catalog-for.ts';
 import { standInTexts } from '../../../api/shared/object/stand-in.ts';
 import { delivers } from '../../change/watch/custom-kinds.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 
 /** These observe an application, deliver its files, or make Secrets that have stand-ins. It runs the same without their operators. */
 const ACCESSORY_GROUPS =
@@ -18,18 +18,18 @@ export interface MissingKind {
 }
 
 /** Undefined if the error of kubectl or helm is about something else. */
-export function missingKind(run: Run, error: string): MissingKind | undefined {
+export function missingKind(run: RehearsalRun, error: string): MissingKind | undefined {
   const [, kind, group = '', version = ''] = /no matches for kind "([^"]*)" in version "([^/"]+)\/([^"]*)"/.exec(error) ?? [];
   return kind === undefined ? undefined : { group, version, definition: definitionOf(run, group, kind) };
 }
 
-export function hasStandInDefinition({ store }: Run, { apiVersion, kind }: KubeObject): boolean {
+export function hasStandInDefinition({ store }: RehearsalRun, { apiVersion, kind }: KubeObject): boolean {
   const definition = store.objectAt(`customresourcedefinitions/${store.catalog.kindOf(apiVersion, kind)?.collection}`);
   return definition !== undefined && standInTexts(definition).length > 0;
 }
 
 /** Scenarios leave such an object out. */
-export function isAccessory(run: Run, object: KubeObject): boolean {
+export function isAccessory(run: RehearsalRun, object: KubeObject): boolean {
   const group = groupOf(object.apiVersion);
   const isOfTool = delivers(object) || (group === 'argoproj.io' && object.kind === 'AppProject');
   // The reader has then followed these objects, and has named what they fetch from elsewhere.
@@ -38,7 +38,7 @@ export function isAccessory(run: Run, object: KubeObject): boolean {
 }
 
 /** The definitions in a chart's crds/ are among the applied objects. */
-function definitionOf(run: Run, group: string, kind: string): KubeObject | undefined {
+function definitionOf(run: RehearsalRun, group: string, kind: string): KubeObject | undefined {
   return [...run.setup.release.objects, ...run.objects].find(
     (object) =>
       object.kind === 'CustomResourceDefinition' &&

@@ -4,14 +4,14 @@ import { listed } from '../../../base/text/phrases.ts';
 import { isPersistent, type Mount, mountAt, mountsOf } from '../../../manifests/application/hazards/reading/mounts.ts';
 import { knownDataFolders } from '../../../manifests/application/known-data-folders.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import type { DataFolder } from './symptom.ts';
 
 const DATA_WORD = /(?:\b|_)(?:(?:pg|app|db)?data(?:base|dir)?|db|storage|uploads?)(?:\b|_)/;
 const SCRATCH_WORD = /cache|tmp|scratch|(?:\b|_)(?:temp|logs?|conf|configs?|run|sock|sockets?)(?:\b|_)/;
 
 /** The data folder of a known program. For other programs: their claims, and their own volumes whose names say that they hold data. */
-export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder[] {
+export function dataFoldersOf(run: RehearsalRun, workload: Workload): readonly DataFolder[] {
   const isShared = ({ mount }: Mount): boolean =>
     workload.containers.filter(({ container }) => container.volumeMounts?.some(({ name }) => name === mount.name)).length > 1;
   const seemsData = (mount: Mount): boolean => {
@@ -29,7 +29,7 @@ export function dataFoldersOf(run: Run, workload: Workload): readonly DataFolder
 }
 
 /** A name can mislead, so the report lists the volumes that were not tried. */
-export function noteScratchVolumes(run: Run, workload: Workload): void {
+export function noteScratchVolumes(run: RehearsalRun, workload: Workload): void {
   const tried = dataFoldersOf(run, workload).map(({ placed, folder }) => mountAt(folder, mountsOf(placed, workload))?.mount.name);
   const names = workload.containers
     .flatMap((placed) => mountsOf(placed, workload))
@@ -46,14 +46,14 @@ export function isOnClaim({ placed, folder }: DataFolder, workload: Workload): b
 }
 
 /** A second pod would have other data, or could not mount the disk. */
-export function holdsOwnData(run: Run, workload: Workload): boolean {
+export function holdsOwnData(run: RehearsalRun, workload: Workload): boolean {
   const isOwn = ({ placed, folder, isGuessed }: DataFolder): boolean =>
     !isGuessed && mountAt(folder, mountsOf(placed, workload).filter(isPersistent)) === undefined;
   return hasDisk(run, workload) || dataFoldersOf(run, workload).some(isOwn);
 }
 
 /** It mounts a claim that only one node can use. */
-export function hasDisk({ store }: Run, workload: Workload): boolean {
+export function hasDisk({ store }: RehearsalRun, workload: Workload): boolean {
   const mounts = workload.containers.flatMap((placed) => mountsOf(placed, workload)).filter(isPersistent);
   return mounts.some(({ volume }) => {
     const claim = store.objectAt(

@@ -6,7 +6,7 @@ import { mountAt, mountsOf } from '../../../manifests/application/hazards/readin
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
 import { isShell } from '../../../components/node/runtime/entry-point.ts';
 import { possibleCommands } from '../../../components/node/runtime/image-files.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { isForMonitoring, reachedPorts } from './service-ports.ts';
 import { clientServicesOf } from './traffic.ts';
 
@@ -16,7 +16,7 @@ const WITHOUT_BASH = /alpine|busybox/;
 const STRIPPED = /chisel|hardened|\bdhi\b/;
 
 /** Runs after the scenario, so that an upgrade is judged by its new version. */
-export function reportGaps(run: Run): void {
+export function reportGaps(run: RehearsalRun): void {
   for (const workload of run.workloads) {
     const services = clientServicesOf(run, workload);
     for (const service of services) reportClosedPorts(run, service);
@@ -28,7 +28,7 @@ export function reportGaps(run: Run): void {
 }
 
 /** The first port has had requests. */
-function reportClosedPorts(run: Run, service: Service): void {
+function reportClosedPorts(run: RehearsalRun, service: Service): void {
   const closed = (): readonly number[] =>
     reachedPorts(run, service)
       .slice(1)
@@ -47,7 +47,7 @@ function reportClosedPorts(run: Run, service: Service): void {
 }
 
 /** A worker beside a judged tier needs no requests. A workload with a port has clients, so its Service is probably in another file. */
-function reportUnasked(run: Run, { object, containers }: Workload): void {
+function reportUnasked(run: RehearsalRun, { object, containers }: Workload): void {
   // A Service that has failed has its own finding.
   if (run.failed.size > 0) return;
   const [port] = containers.flatMap(({ container, role }) => (role === 'main' ? clientPortsOf(run, container) : []));
@@ -55,20 +55,20 @@ function reportUnasked(run: Run, { object, containers }: Workload): void {
 }
 
 /** A known server opens its ports, even if its container declares none. */
-function clientPortsOf(run: Run, container: Container): readonly number[] {
+function clientPortsOf(run: RehearsalRun, container: Container): readonly number[] {
   const { ports = [] } = container;
   if (ports.length === 0) return fixedPortsOf(container, run.application.around) ?? [];
   return ports.filter(({ name }) => !isForMonitoring(name)).map(({ containerPort }) => containerPort);
 }
 
 /** A server may need its neighbours to answer, so the hooks of all containers count. */
-function reportAssumedHooks(run: Run, workload: Workload): void {
+function reportAssumedHooks(run: RehearsalRun, workload: Workload): void {
   for (const placed of workload.containers)
     if (hasAssumedSleep(run, workload, placed)) run.report({ type: 'assumed-hook', object: workload.object, placed });
 }
 
 /** The simulation gives an image of unknown contents every command, so its hook always sleeps here. */
-function hasAssumedSleep(run: Run, workload: Workload, placed: PlacedContainer): boolean {
+function hasAssumedSleep(run: RehearsalRun, workload: Workload, placed: PlacedContainer): boolean {
   const { lifecycle, command = [] } = placed.container;
   const words = lifecycle?.preStop?.exec?.command ?? [];
   const [program = ''] = words;

@@ -7,13 +7,17 @@ import { imageOf } from '../../../manifests/application/hazards/reading/image-fa
 import { kindKeyOf } from '../../../manifests/application/surroundings.ts';
 import { chainOf } from '../../../explain/judge/cause.ts';
 import { objectsBehind } from '../../../manifests/application/links/objects-behind.ts';
-import { failureIn, isFailure } from '../../runner/answers.ts';
+import { countedFailure, failureIn, ruledOn } from '../../runner/answers.ts';
+import { caveatOfNeed, caveatsOf } from '../../runner/result/caveats.ts';
+import type { Caveat } from '../../runner/result/ledger.ts';
 import { mainProbes, type Probe } from '../../runner/probes.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
+import { needsOfRun } from './stand-ins.ts';
 import { wantedPods } from './workloads.ts';
 import { hasFinding, type Why } from '../../../explain/judge/why-types.ts';
 import { rootCauses } from '../../../cluster/observe/root-causes.ts';
 import { ask } from '../../runner/ask.ts';
+import { isActiveCronJob } from '../../runner/watch/cron-jobs.ts';
 
 interface Answer {
   readonly key: string;
@@ -25,7 +29,7 @@ interface Answer {
 const LATE_PARTS_SECONDS = 90;
 const LOOK_SECONDS = 5;
 
-export function inspect(run: Run): void {
+export function inspect(run: RehearsalRun): void {
   const isStarting = (pod: Pod): boolean => !run.failed.has(run.ownerOf(pod)) && !isPodReady(pod) && pod.status?.phase !== 'Succeeded';
   run.waitForJobs();
   let found = newFailures(run);
@@ -45,29 +49,52 @@ export function inspect(run: Run): void {
 }
 
 /** Sends the runner's requests, and reports the failures that no earlier finding explains. */
-export function askApplication(run: Run, probes: readonly Probe[] = mainProbes(run.objects, run.cluster)): void {
+export function askApplication(run: RehearsalRun, probes: readonly Probe[] = mainProbes(run.objects, run.cluster)): void {
   if (probes.length === 0) return;
   const answers = ask(run.cluster, probes);
+  for (const object of newFailures(run)) excuseUnprovenCall(run, object, answers);
   // A request can show the judge a problem, such as a hidden start page.
-  for (const object of newFailures(run)) run.fail(object);
+  reportNewFailures(run);
   for (const [probe, answer] of answers) {
     const isExplained = objectsBehind(probe.object, run.application).some((each) => run.failed.has(run.keyOf(each)));
-    const failure = isExplained || !isFailure(probe, answer) ? undefined : failureIn(run.cluster, probe, answer);
-    if (failure?.certainty === 'proven') run.report({ type: 'bad-answer', object: probe.object, failure });
-    else if (failure !== undefined && (probe.type === 'entrance' || failure.certainty === 'likely'))
-      run.assumptions.add(`${probe.object.kind} ${probe.object.metadata.name} may fail, which is not proven: ${failure.because}.`);
+    const failure = isExplained ? undefined : countedFailure(run.cluster, probe, answer);
+    if (failure !== undefined) run.report({ type: 'bad-answer', object: probe.object, failure });
   }
 }
 
+/** The judge takes kubelab's own call for one of the program, which may never make it. */
+function excuseUnprovenCall(run: RehearsalRun, object: KubeObject, answers: ReturnType<typeof ask>): void {
+  const key = run.keyOf(object);
+  for (const [probe, answer] of answers) {
+    const failure = probe.type === 'call' && run.keyOf(probe.object) === key ? failureIn(run.cluster, probe, answer) : undefined;
+    if (failure?.certainty !== 'unproven' || failure.call.loss === undefined) continue;
+    run.report({ type: 'bad-answer', object, failure });
+    run.failed.add(key);
+    return;
+  }
+}
+
+export function caveatsOfRun(run: RehearsalRun): readonly Caveat[] {
+  const ofNeeds = needsOfRun(run)
+    .filter(({ standIn }) => standIn.isKinder)
+    .map(caveatOfNeed);
+  return [...caveatsOf([...run.applied].flatMap((key) => ruledOn(run.cluster, key) ?? [])), ...ofNeeds];
+}
+
+/** Reports the problems that the judge has found since it was last asked. */
+export function reportNewFailures(run: RehearsalRun): void {
+  for (const object of newFailures(run)) run.fail(object);
+}
+
 /** Leaves out the objects that would only repeat the finding of a failed one. */
-export function leaveOutFollowers(run: Run): void {
+export function leaveOutFollowers(run: RehearsalRun): void {
   if (run.failed.size === 0) return;
   for (const group of groupsByCause(run, ({ why }) => why.standing !== undefined))
     if (group.some(({ key }) => run.failed.has(key))) for (const { key } of group) run.failed.add(key);
 }
 
 /** One object for each cause that has no finding yet. */
-function newFailures(run: Run): readonly KubeObject[] {
+function newFailures(run: RehearsalRun): readonly KubeObject[] {
   const groups = groupsByCause(run, failsAtStart).filter((group) => !group.some(({ key }) => run.failed.has(key)));
   return groups.map(([root]) => root.object);
 }
@@ -79,7 +106,7 @@ function failsAtStart({ object, why }: Answer): boolean {
 }
 
 /** Groups the failed and the wanted objects. The one with the cause comes first. */
-function groupsByCause(run: Run, isWanted: (answer: Answer) => boolean): readonly (readonly [Answer, ...Answer[]])[] {
+function groupsByCause(run: RehearsalRun, isWanted: (answer: Answer) => boolean): readonly (readonly [Answer, ...Answer[]])[] {
   const answers = [...run.applied].flatMap((key) => {
     const [object, why] = [run.cluster.objectAt(key), run.cluster.why(key)];
     return object && why ? [{ key, object, why }] : [];
@@ -88,7 +115,7 @@ function groupsByCause(run: Run, isWanted: (answer: Answer) => boolean): readonl
   return rootCauses(troubled, run.application).map(({ root, affected }) => [root, ...affected]);
 }
 
-function noteAssumptions(run: Run): void {
+function noteAssumptions(run: RehearsalRun): void {
   const { application } = run;
   const images = run.workloads.flatMap(({ containers }) => containers.map(({ container }) => imageOf(container, application.around)));
   // An image that was pushed to the cluster's registry runs its own program.
@@ -101,12 +128,8 @@ function noteAssumptions(run: Run): void {
       `No image file describes ${listed(unknown, 20)}. Such a program listens on the declared ports, passes its probes once it has started, and answers without other Services.`,
     );
   for (const object of run.objects) {
-    // These depend on what programs and clients really do, which no scenario shows.
-    for (const { outcome, name, because } of application.mistakesOf(object))
-      if (outcome === 'may-fail' && name !== 'data-outside-volume')
-        run.assumptions.add(`${object.kind} ${object.metadata.name} may fail, and that warning alone is not a finding: ${because}.`);
     const why = run.cluster.why(run.keyOf(object));
-    if (why?.assumptions?.some(({ name }) => name === 'not-run'))
+    if (!isActiveCronJob(object) && why?.assumptions?.some(({ name }) => name === 'not-run'))
       run.assumptions.add(`${object.kind} ${object.metadata.name} was not run, so nothing shows that it succeeds.`);
     else if (why && hasFinding(why) && why.standing === 'idle' && why.place?.object.uid === object.metadata.uid)
       run.assumptions.add(`${why.text} No pod fails because of that, so it is not a finding.`);

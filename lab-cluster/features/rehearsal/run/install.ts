@@ -9,13 +9,13 @@ import { withStandIns } from '../../../manifests/project/needs/stand-ins.ts';
 import type { Refusal } from '../../../manifests/project/refused-file.ts';
 import { isNamed, type Release } from '../../../manifests/project/release.ts';
 import { isAccessory } from './custom-kinds.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { needsOfRun } from './stand-ins.ts';
-import { hidingValuesOf } from '../../../explain/judge/hidden-secrets.ts';
+import { withoutValuesOf } from '../../../explain/judge/hidden-secrets.ts';
 
 type OnRejection = (rejection: Extract<Refusal, { readonly manifest: unknown }>) => void;
 
-export function install(run: Run, release: Release, onRejection = reportingIn(run)): void {
+export function install(run: RehearsalRun, release: Release, onRejection = reportingIn(run)): void {
   const options = optionsFor(run, release);
   const plain = release.parts.flatMap(({ source, manifests }) => (deliveryOf(source).tool === 'kubectl' ? manifests.filter(isNamed) : []));
   const idOf = ({ apiVersion, kind, metadata }: KubeObject): string =>
@@ -36,7 +36,7 @@ export function install(run: Run, release: Release, onRejection = reportingIn(ru
   addRepairs(run);
 }
 
-export function installPrevious(run: Run, previous: Release): void {
+export function installPrevious(run: RehearsalRun, previous: Release): void {
   for (const { type, object } of run.installer.install(previous, { ...optionsFor(run, previous), onFailure: 'go on' }))
     if (type === 'rejected' && object !== undefined)
       run.assumptions.add(
@@ -45,13 +45,13 @@ export function installPrevious(run: Run, previous: Release): void {
 }
 
 /** The report of the change has the rejections and the failed hooks. */
-export function installUpgrade(run: Run): void {
+export function installUpgrade(run: RehearsalRun): void {
   const { release } = run.setup;
   run.installer.upgrade(release, { ...optionsFor(run, release), excuses: () => true });
   addRepairs(run);
 }
 
-function optionsFor(run: Run, release: Release): Required<Pick<DeliverOptions, 'adapt' | 'onStep' | 'seed'>> {
+function optionsFor(run: RehearsalRun, release: Release): Required<Pick<DeliverOptions, 'adapt' | 'onStep' | 'seed'>> {
   const changes = release === run.setup.release ? run.setup.changes : [];
   const adapted = withStandIns(needsOfRun(run), release.namespace);
   return {
@@ -70,26 +70,26 @@ function optionsFor(run: Run, release: Release): Required<Pick<DeliverOptions, '
   };
 }
 
-function reportingIn(run: Run): OnRejection {
+function reportingIn(run: RehearsalRun): OnRejection {
   return ({ manifest, field, message }) => {
     const object = isNamed(manifest) ? manifest : undefined;
-    const shown = object?.kind === 'Secret' ? hidingValuesOf([object])(message) : message;
+    const shown = object?.kind === 'Secret' ? withoutValuesOf([object], message) : message;
     run.report({ type: 'rejected', object, field, message: shown, manifest });
   };
 }
 
-function reportFailedHook(run: Run, step: Step): void {
+function reportFailedHook(run: RehearsalRun, step: Step): void {
   if (step.type !== 'hook' || (step.result !== 'failed' && step.result !== 'timed out')) return;
   run.report({ type: 'stuck', object: step.after, isHook: true });
   run.failed.add(run.keyOf(step.after));
 }
 
-function addRepairs(run: Run): void {
+function addRepairs(run: RehearsalRun): void {
   const { changes, release } = run.setup;
   for (const { added, object } of changes) applyOne(run, added, object.namespace ?? release.namespace, reportingIn(run));
 }
 
-function applyOne(run: Run, object: unknown, namespace: string, onRejection: OnRejection): void {
+function applyOne(run: RehearsalRun, object: unknown, namespace: string, onRejection: OnRejection): void {
   if (!isNamed(object)) return;
   const written = run.installer.applyOne(object, namespace);
   if (!('after' in written)) onRejection({ manifest: object, ...written });

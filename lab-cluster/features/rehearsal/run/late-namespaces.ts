@@ -2,10 +2,10 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { isNamed, type Release, type ReleasePart } from '../../../manifests/project/release.ts';
 import { lateNamespacesIn } from '../../runner/order.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 
 /** The run creates them first, so that one finding does not hide all others. */
-export function reportLateNamespaces(run: Run, { parts, namespace }: Release): void {
+export function reportLateNamespaces(run: RehearsalRun, { parts, namespace }: Release): void {
   const namespaceOf = ({ apiVersion, kind, metadata }: KubeObject): string | undefined =>
     run.store.catalog.kindOf(apiVersion, kind)?.namespaced === true ? metadata.namespace || namespace : undefined;
   for (const objects of applyOrders(parts))

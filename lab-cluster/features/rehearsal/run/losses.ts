@@ -8,7 +8,7 @@ import { workloadOf } from '../../../manifests/application/workload.ts';
 import { RequestEnds } from '../../../cluster/observe/requests/request-ends.ts';
 import type { LoggedRequest } from '../../../components/network/request-log.ts';
 import { SYNC_MS } from '../variations.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import type { Loss } from './symptom.ts';
 import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 
@@ -16,7 +16,7 @@ import { INVENTED } from '../../../api/shared/object/stand-in.ts';
 const WRITE_US = 500_000;
 
 export class LossReader {
-  readonly #run: Run;
+  readonly #run: RehearsalRun;
   /** The pods that have had each address. */
   readonly #pods = new Map<string, Map<string | undefined, Pod>>();
   /** When the deletion of each pod began, by its uid. */
@@ -27,7 +27,7 @@ export class LossReader {
   #count: number;
   #revision: number;
 
-  constructor(run: Run) {
+  constructor(run: RehearsalRun) {
     this.#run = run;
     this.#sinceUs = run.cluster.nowUs;
     this.#count = run.cluster.parts.packets.requests.count;

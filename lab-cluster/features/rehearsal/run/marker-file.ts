@@ -4,7 +4,7 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import { ADMIN } from '../../../cluster/inputs/kubectl-process.ts';
 import { isOnClaim } from './data-folders.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import type { DataFolder } from './symptom.ts';
 import { obstacleText } from './obstacles.ts';
 
@@ -12,7 +12,7 @@ const WRITE = 'mkdir -p "$0" && echo kept > "$0/$1"';
 const READ = 'test -s "$0/$1"';
 
 /** Returns the name of the file, which no other marker has. Undefined if the container has no shell, or may not write there. */
-export function writeMarker(run: Run, workload: Workload, pod: Pod, data: DataFolder): string | undefined {
+export function writeMarker(run: RehearsalRun, workload: Workload, pod: Pod, data: DataFolder): string | undefined {
   const marker = `.kubelab-rehearsal-${run.cluster.inputs.length}`;
   if (succeeds(run, pod, data, WRITE, marker)) return marker;
   const { object } = workload;
@@ -25,15 +25,15 @@ export function writeMarker(run: Run, workload: Workload, pod: Pod, data: DataFo
   return undefined;
 }
 
-export function hasMarker(run: Run, pod: Pod, data: DataFolder, marker: string): boolean {
+export function hasMarker(run: RehearsalRun, pod: Pod, data: DataFolder, marker: string): boolean {
   return succeeds(run, pod, data, READ, marker);
 }
 
-export function hasShell(run: Run, pod: Pod, data: DataFolder): boolean {
+export function hasShell(run: RehearsalRun, pod: Pod, data: DataFolder): boolean {
   return succeeds(run, pod, data, 'true');
 }
 
-function succeeds(run: Run, pod: Pod, { placed, folder }: DataFolder, script: string, file = ''): boolean {
+function succeeds(run: RehearsalRun, pod: Pod, { placed, folder }: DataFolder, script: string, file = ''): boolean {
   const query = { container: placed.container.name, command: ['sh', '-c', script, folder, file], stdout: 'true' };
   const request = { method: 'POST', path: `${run.pathOf(pod)}/exec`, query, user: ADMIN, canUpgrade: true } as const;
   let hasSucceeded = false;

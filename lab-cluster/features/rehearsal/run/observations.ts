@@ -3,20 +3,20 @@ import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { namesIn } from '../../../base/causes/catalogue.ts';
 import { coversName } from '../../../base/causes/ignored.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
+import { disagreementIn } from '../../../explain/judge/cause.ts';
 import { canBeIgnored, type Explanation, type Verdict, verdictOf } from '../causes/cause.ts';
 import { findCause } from '../causes/find-cause.ts';
 import { excuseFor } from '../causes/made-up-value.ts';
 import type { Remark } from '../rehearsal-types.ts';
 import { planRepair } from '../repairs/plan-repair.ts';
 import type { RepairPlan } from '../repairs/repair.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { isSharedWeakness } from './shared-weakness.ts';
 import type { ObjectName } from '../../../manifests/application/model-types.ts';
 import type { Disturbance, Symptom } from './symptom.ts';
 import { isAccepted, type NamedField } from '../../../manifests/project/accepted.ts';
 import { isSops } from '../../../manifests/application/sops.ts';
 import { wordsOf } from '../../../manifests/application/wording.ts';
-import { hidingSecrets } from '../../../explain/judge/hidden-secrets.ts';
 import { objectNameOf } from '../../../manifests/application/object-names.ts';
 
 export interface Observation extends Omit<Remark, 'scenarios' | 'place'> {
@@ -98,7 +98,7 @@ export class Observations {
     this.#ofLosses.clear();
   }
 
-  add(symptom: Symptom, run: Run): void {
+  add(symptom: Symptom, run: RehearsalRun): void {
     if (symptom.type !== 'loss' || symptom.isRace) return void this.#entryFor(symptom, run);
     const { fate, service, pod, port, atUs } = symptom;
     const alike = [run.disturbance, fate, service.metadata.uid, pod?.metadata.uid, port, ...run.deadNodes].join();
@@ -109,10 +109,10 @@ export class Observations {
     entry.longestUs = Math.max(entry.longestUs, atUs - entry.fromUs);
   }
 
-  #entryFor(symptom: Symptom, run: Run): Entry {
+  #entryFor(symptom: Symptom, run: RehearsalRun): Entry {
     const found = findCause(symptom, run);
     const explanation = excuseFor(found, symptom, run) ?? found;
-    const verdict = verdictOf(explanation.cause);
+    const verdict: Verdict = explanation.isUnproven === true ? 'not-judged' : verdictOf(explanation.cause);
     const { cause, object = symptom.object, field = [], facts = [], isOpenEnded = false } = explanation;
     const detail = symptom.type === 'rejected' && object === undefined ? symptom.message : isOpenEnded;
     const place = 'place' in symptom ? symptom.place : explanation.place;
@@ -126,8 +126,7 @@ export class Observations {
     const name = symptom.object === undefined ? 'The application' : titleOf(symptom.object, run);
     // After the name of the symptom's object, "it" would mean that object.
     const isOther = object !== undefined && symptom.object !== undefined && run.keyOf(object) !== run.keyOf(symptom.object);
-    const hide = hidingSecrets(run.store.listAt('secrets'));
-    const { text: reason } = hide({ text: isOther && explanation.mistake ? `in ${titleOf(object, run)}, ${because}` : because });
+    const reason = isOther && explanation.mistake ? `in ${titleOf(object, run)}, ${because}` : because;
     const timeUs = symptom.type === 'loss' ? symptom.endUs : run.cluster.nowUs;
     const isRace = symptom.type === 'loss' && symptom.isRace === true;
     const own = { name: cause, object: object && objectNameOf(object), field };
@@ -137,6 +136,7 @@ export class Observations {
       verdict,
       field,
       place,
+      otherPlace: verdict === 'not-judged' ? declaredPlace(symptom, run) : undefined,
       timeUs,
       isOpenEnded,
       isRace,
@@ -163,20 +163,27 @@ export class Observations {
 }
 
 /** One template can make an object in several namespaces. Their findings would read the same. */
-function titleOf({ kind, metadata: { name, namespace } }: KubeObject, { setup: { release } }: Run): string {
+function titleOf({ kind, metadata: { name, namespace } }: KubeObject, { setup: { release } }: RehearsalRun): string {
   const namesakes = release.objects.filter((object) => object.kind === kind && object.metadata.name === name);
   const namespaces = new Set(namesakes.map(({ metadata }) => metadata.namespace || release.namespace));
   return `${kind} ${namespaces.size > 1 ? `${namespace || release.namespace}/` : ''}${name}`;
 }
 
-function effectOf(symptom: Symptom, { disturbance }: Run): string {
+/** The containerPort that a probe or a Service contradicts. */
+function declaredPlace(symptom: Symptom, run: RehearsalRun): Remark['otherPlace'] {
+  const object = symptom.type === 'loss' ? symptom.service : symptom.object;
+  const declared = object && disagreementIn(run.cluster.why(run.keyOf(object))?.cause)?.declared;
+  return declared && run.setup.release.placeOf(declared.object, declared.path);
+}
+
+function effectOf(symptom: Symptom, { disturbance }: RehearsalRun): string {
   if (symptom.type === 'loss') return symptom.fate === 'no-pods' ? 'can be left without a ready pod' : 'can lose requests';
   if (symptom.type === 'stuck') return STUCK[disturbance];
   return EFFECTS[symptom.type] ?? '';
 }
 
 /** After any edit, SOPS may refuse to decrypt its file. */
-function planFor(explanation: Explanation, symptom: Symptom, run: Run): RepairPlan | undefined {
+function planFor(explanation: Explanation, symptom: Symptom, run: RehearsalRun): RepairPlan | undefined {
   const { release } = run.setup;
   const plan = planRepair(explanation, symptom, run);
   const isEncrypted = plan?.changes.some(({ object }) =>
@@ -186,7 +193,7 @@ function planFor(explanation: Explanation, symptom: Symptom, run: Run): RepairPl
 }
 
 /** What `check` says about the same mistake. It can have another name, and be about another field. */
-function warningsAbout(cause: string, { object }: Symptom, { mistake }: Explanation, run: Run): readonly NamedField[] {
+function warningsAbout(cause: string, { object }: Symptom, { mistake }: Explanation, run: RehearsalRun): readonly NamedField[] {
   // Building the model takes time, and most causes have no warning.
   const stored =
     object === undefined || !namesIn('check').some((name) => coversName(name, cause)) ? undefined : run.store.objectAt(run.keyOf(object));

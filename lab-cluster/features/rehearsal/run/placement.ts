@@ -3,7 +3,7 @@ import { matchesSelector } from '../../../api/shared/selectors/selector.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import { zoneOfMachine } from '../../../components/cloud/zones.ts';
 import { hasDisk } from './data-folders.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { isUnschedulable, wantedPods } from './workloads.ts';
 
 export type Domain = 'node' | 'zone';
@@ -11,13 +11,13 @@ export type Domain = 'node' | 'zone';
 export const ZONE_KEY = 'topology.kubernetes.io/zone';
 
 /** The nodes that fail together. */
-export function nodeGroups({ nodes }: Run, domain: Domain): readonly (readonly string[])[] {
+export function nodeGroups({ nodes }: RehearsalRun, domain: Domain): readonly (readonly string[])[] {
   if (domain === 'node') return nodes.map((node) => [node]);
   return [...new Set(nodes.map(zoneOfMachine))].map((zone) => nodes.filter((node) => zoneOfMachine(node) === zone));
 }
 
 /** Replaces the pods while only one node or zone has room. A pod whose rules forbid that waits, and then goes elsewhere. */
-export function gather(run: Run, domain: Domain): void {
+export function gather(run: RehearsalRun, domain: Domain): void {
   if (!run.variation.hasWorstPlacement) return;
   const several = run.workloads.filter((workload) => wantedPods(workload) > 1 && workload.object.kind !== 'DaemonSet');
   const movable = several.filter((workload) => !hasDisk(run, workload) && !prefersSpreading(workload, domain));
@@ -34,7 +34,7 @@ export function gather(run: Run, domain: Domain): void {
 }
 
 /** The pods that `act` causes avoid the nodes if they can. Ends when the workloads have settled. */
-export function onOtherNodes(run: Run, nodes: readonly (string | undefined)[], act: () => void): void {
+export function onOtherNodes(run: RehearsalRun, nodes: readonly (string | undefined)[], act: () => void): void {
   run.cordon(nodes);
   act();
   const isPlaced = (workload: Workload): boolean => run.isComplete(workload) || run.podsOf(workload).some(isUnschedulable);
@@ -44,7 +44,7 @@ export function onOtherNodes(run: Run, nodes: readonly (string | undefined)[], a
 }
 
 /** The nodes that a new pod must avoid in order to miss its disk. */
-export function nodesWithDisks(run: Run): readonly (string | undefined)[] {
+export function nodesWithDisks(run: RehearsalRun): readonly (string | undefined)[] {
   const sharing = run.workloads.filter((workload) => workload.object.kind === 'Deployment' && hasDisk(run, workload));
   return run.variation.hasWorstPlacement ? sharing.flatMap((workload) => run.podsOf(workload).map(({ spec }) => spec.nodeName)) : [];
 }

@@ -2,15 +2,17 @@
 import { invariant } from '../../../base/sim/invariant.ts';
 import { bootToIdle } from '../../../cluster/boot-to-idle.ts';
 import { inputEntry } from '../../../cluster/time/session-format.ts';
+import type { Caveat } from '../../runner/result/ledger.ts';
+import { isActiveCronJob } from '../../runner/watch/cron-jobs.ts';
 import type { FailingInstant, ObjectChange, Variation } from '../rehearsal-types.ts';
 import { scenarios } from '../scenarios/registry.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import { reportGaps } from './gaps.ts';
-import { inspect, leaveOutFollowers } from './inspect.ts';
+import { caveatsOfRun, inspect, leaveOutFollowers } from './inspect.ts';
 import { install, installPrevious } from './install.ts';
 import { reportLateNamespaces } from './late-namespaces.ts';
 import { type Observation, Observations } from './observations.ts';
-import { Run, type Setup } from './run.ts';
+import { RehearsalRun, type Setup } from './rehearsal-run.ts';
 import { installStandIns } from './stand-ins.ts';
 import { underTraffic } from './traffic.ts';
 import { isLeftToChange, newInUpgrade } from './upgrade-symptoms.ts';
@@ -30,6 +32,7 @@ export interface RunOrder {
 export interface Played {
   readonly observations: readonly Observation[];
   readonly assumptions: readonly string[];
+  readonly caveats: readonly Caveat[];
   readonly isSkipped: boolean;
   /** The work of the start and of the scenario. Unlike their time, it is the same on every computer. */
   readonly events: number;
@@ -44,9 +47,10 @@ export type Player = (order: RunOrder) => Promise<Played>;
 
 /** A cluster in which the application has started. */
 interface Started {
-  readonly run: Run;
+  readonly run: RehearsalRun;
   readonly observations: Observations;
   readonly problems: readonly Observation[];
+  readonly caveats: readonly Caveat[];
   readonly events: number;
 }
 
@@ -82,7 +86,7 @@ export function createPlayer(setup: Setup): Player {
 
 async function start(setup: Setup, scenario: Scenario, variation: Variation): Promise<Started> {
   const observations = new Observations();
-  const run: Run = new Run(setup, variation, (symptom) => {
+  const run: RehearsalRun = new RehearsalRun(setup, variation, (symptom) => {
     if (!scenario.startsWithPrevious || !isLeftToChange(symptom, run)) observations.add(symptom, run);
     // Requests that fail at rest say nothing about a scenario.
     if (symptom.type === 'loss' && run.disturbance === 'none') run.failed.add(run.keyOf(symptom.service));
@@ -102,21 +106,22 @@ async function start(setup: Setup, scenario: Scenario, variation: Variation): Pr
   else leaveOutFollowers(run);
   underTraffic(run, 'none', () => undefined);
   if (scenario.startsWithPrevious) reportGaps(run);
-  return { run, observations, problems: observations.all, events: run.cluster.eventCount };
+  return { run, observations, problems: observations.all, caveats: caveatsOfRun(run), events: run.cluster.eventCount };
 }
 
-function play({ run, observations, problems, events }: Started, scenario: Scenario): Played {
+function play({ run, observations, problems, caveats, events }: Started, scenario: Scenario): Played {
   const { cluster } = run;
   const { eventCount, nowUs } = cluster;
   observations.begin(scenario.name);
   run.disturbance = 'none';
   if (!scenario.startsWithPrevious) reportUntried(run, scenario, problems);
   if (scenario.name === 'start') reportLateNamespaces(run, run.setup.release);
-  const isSkipped = (run.workloads.length === 0 && !scenario.startsWithPrevious) || scenario.play(run) === 'skipped';
+  const isSkipped = !hasWorkFor(scenario, run) || scenario.play(run) === 'skipped';
   if (!isSkipped) reportGaps(run);
   return {
     observations: scenario.startsWithPrevious ? newInUpgrade(run, problems, observations.all) : [...problems, ...observations.all],
     assumptions: [...run.assumptions],
+    caveats,
     isSkipped,
     events: events + cluster.eventCount - eventCount,
     seconds: (cluster.nowUs - nowUs) / 1_000_000,
@@ -125,7 +130,12 @@ function play({ run, observations, problems, events }: Started, scenario: Scenar
   };
 }
 
-function reportUntried(run: Run, { name }: Scenario, [problem]: readonly Observation[]): void {
+function hasWorkFor(scenario: Scenario, run: RehearsalRun): boolean {
+  if (run.workloads.length > 0 || scenario.startsWithPrevious) return true;
+  return scenario.name === 'start' && run.objects.some(isActiveCronJob);
+}
+
+function reportUntried(run: RehearsalRun, { name }: Scenario, [problem]: readonly Observation[]): void {
   const untried = (obstacle: Obstacle): void => run.report({ type: 'untried', object: undefined, obstacle });
   if (problem === undefined && run.workloads.length === 0) untried({ name: 'no-workload' });
   else if (problem !== undefined && name !== 'start') untried({ name: 'failed-parts' });

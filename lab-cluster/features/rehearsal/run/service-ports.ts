@@ -4,7 +4,7 @@ import type { Service } from '../../../api/core/service/types.ts';
 import { keyOf } from '../../../api/shared/object/object.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
 import { isPortOpen } from '../../../components/node/runtime/pod-ports.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { serverOf } from './workloads.ts';
 
 export interface ReachedPort {
@@ -24,7 +24,7 @@ export function isForMonitoring(name = ''): boolean {
 }
 
 /** Empty for a headless Service, whose ports are often placeholders. */
-export function reachedPorts({ store, cluster }: Run, service: Service): readonly ReachedPort[] {
+export function reachedPorts({ store, cluster }: RehearsalRun, service: Service): readonly ReachedPort[] {
   if (service.spec.clusterIP === 'None') return [];
   const { machines, kubectl } = cluster.parts;
   const subsets = (store.objectAt(`endpoints/${keyOf(service)}`) as Endpoints | undefined)?.subsets ?? [];
@@ -39,7 +39,7 @@ export function reachedPorts({ store, cluster }: Run, service: Service): readonl
 }
 
 /** One port for each container that the first port does not reach. Simplified: a container opens and closes all its ports together. */
-export function portsOfOtherContainers(run: Run, service: Service, workload: Workload): readonly number[] {
+export function portsOfOtherContainers(run: RehearsalRun, service: Service, workload: Workload): readonly number[] {
   const [first, ...others] = reachedPorts(run, service);
   const servers = new Set([serverOf(workload, first?.target ?? 0)]);
   return others.flatMap(({ name, port, target }) => {

@@ -3,7 +3,7 @@ import { deepEqual } from '../../../api/shared/object/equal-and-clone.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { CauseName } from '../../../base/causes/catalogue.ts';
 import type { Workload } from '../../../manifests/application/workload.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import type { Symptom } from './symptom.ts';
 import { selects } from './traffic.ts';
 import { serverOf, wantedPods } from './workloads.ts';
@@ -33,7 +33,7 @@ const SETTINGS: Partial<Record<CauseName, Settings>> = {
   },
 };
 
-export function isSharedWeakness(cause: CauseName, symptom: Symptom, run: Run): boolean {
+export function isSharedWeakness(cause: CauseName, symptom: Symptom, run: RehearsalRun): boolean {
   const settings = SETTINGS[cause];
   if (settings === undefined || symptom.type !== 'loss' || symptom.workload === undefined) return false;
   const { workload, port, service } = symptom;

@@ -4,36 +4,44 @@ import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { correctedNeeds } from '../../../manifests/project/config/corrected-needs.ts';
 import { assumptionText } from '../../../manifests/project/needs/need-text.ts';
 import type { Need } from '../../../manifests/project/needs/need-types.ts';
-import { needsOf } from '../../../manifests/project/needs/needs.ts';
+import { modelWithNeeds } from '../../../manifests/project/needs/needs.ts';
 import { isNamed, isNamespace, type Release } from '../../../manifests/project/release.ts';
-import { missingNeeds, supplyNeeds } from '../../runner/supply.ts';
-import type { Run } from './run.ts';
+import { deleteReplacedClasses, missingNeeds, supplyNeeds } from '../../runner/supply.ts';
+import { defaultClassNeeds, imageNeeds, withKinderDisks } from '../../../manifests/project/needs/local-needs.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 
 const knownNeeds = new WeakMap<Release, readonly Need[]>();
 
-/** A stand-in would hide that a Service's name is wrong, or that a folder stays behind on its node. */
-function keepsFindings({ doubt, kind }: Need): boolean {
-  return doubt === undefined && kind !== 'host path';
+/** A stand-in would hide that a folder stays behind on its node. */
+function keepsFindings({ kind }: Need): boolean {
+  return kind !== 'host path';
 }
 
 /** Those of both versions. */
-export function needsOfRun({ setup: { release, previous, leftOut = [], needs: corrections }, cluster }: Run): readonly Need[] {
-  const input = {
+export function needsOfRun({ setup, cluster }: RehearsalRun): readonly Need[] {
+  const { release, previous, leftOut = [], needs: corrections, suppliesPlatform } = setup;
+  const known = knownNeeds.get(release);
+  if (known !== undefined) return known;
+  const { application, needs: found } = modelWithNeeds({
     kubernetes: cluster.parts.store.release,
     manifests: [...release.objects, ...(previous?.objects ?? [])],
     namespace: release.namespace,
     leftOut,
     images: cluster.parts.images,
-  };
-  const needs = knownNeeds.get(release) ?? correctedNeeds(needsOf(input), corrections, release.namespace).filter(keepsFindings);
+  });
+  const corrected = correctedNeeds(found, corrections, release.namespace).filter(keepsFindings);
+  const needs = suppliesPlatform
+    ? withKinderDisks([...corrected, ...defaultClassNeeds(application), ...imageNeeds(application)], application)
+    : corrected;
   knownNeeds.set(release, needs);
   return needs;
 }
 
-export async function installStandIns(run: Run): Promise<void> {
+export async function installStandIns(run: RehearsalRun): Promise<void> {
   const { release, previous } = run.setup;
   const own = [...[previous, release].flatMap(namespacesOf), ...plainDefinitions(run)];
   await run.installer.apply(own, { source: 'stand-ins', namespace: release.namespace });
+  await deleteReplacedClasses(run.api, needsOfRun(run));
   const needs = await missingNeeds(run.api, needsOfRun(run));
   for (const need of needs) run.assumptions.add(`${assumptionText(need)}.`);
   if (needs.some(({ standIn }) => standIn.addOn?.endsWith('Controller')))
@@ -61,7 +69,7 @@ function namespacesOf(version: Release | undefined): readonly unknown[] {
 }
 
 /** Those of the previous version come first, and those that only the new one has. helm installs the definitions of a chart itself. */
-function plainDefinitions({ setup: { release, previous }, assumptions }: Run): readonly KubeObject[] {
+function plainDefinitions({ setup: { release, previous }, assumptions }: RehearsalRun): readonly KubeObject[] {
   const isDefinition = ({ kind }: KubeObject): boolean => kind === 'CustomResourceDefinition';
   const definitionsOf = (version: Release | undefined): readonly KubeObject[] => {
     const plain = version?.parts.filter(({ source }) => 'text' in source || source.rendered.source.type === 'overlay') ?? [];

@@ -8,6 +8,7 @@ import type { LoggedRequest } from '../../../components/network/logged-request.t
 import type { Link } from '../../../manifests/application/model-types.ts';
 import type { PlacedContainer, Workload } from '../../../manifests/application/workload.ts';
 import type { Failure } from '../../runner/answers.ts';
+import type { Pending } from '../../runner/watch/pending.ts';
 import type { FilePlace } from '../rehearsal-types.ts';
 import type { Obstacle } from './obstacles.ts';
 
@@ -57,6 +58,8 @@ export type Symptom =
       readonly part: { readonly text: string };
       readonly place: FilePlace | undefined;
     }
+  /** Something was still open when the watch after the start ended. */
+  | { readonly type: 'pending'; readonly object: KubeObject; readonly pending: Pending }
   /** The rehearsal could not try something. */
   | { readonly type: 'untried'; readonly object: KubeObject | undefined; readonly obstacle: Obstacle };
 

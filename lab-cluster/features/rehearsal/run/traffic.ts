@@ -7,7 +7,7 @@ import type { Workload } from '../../../manifests/application/workload.ts';
 import { trafficAction } from '../../../cluster/traffic/traffic-action.ts';
 import { SYNC_MS } from '../variations.ts';
 import { LossReader } from './losses.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import { portsOfOtherContainers } from './service-ports.ts';
 import type { Disturbance } from './symptom.ts';
 
@@ -17,7 +17,7 @@ const ANSWER_SECONDS = 3;
 const RATES = { 'power-loss': 1, other: 5 } as const;
 
 /** Reports each request that fails during `act`, or before all rules have followed it. */
-export function underTraffic(run: Run, disturbance: Disturbance, act: () => void): void {
+export function underTraffic(run: RehearsalRun, disturbance: Disturbance, act: () => void): void {
   const { cluster } = run;
   const targets = targetsOf(run);
   const { rulesLagMs, balancerLagMs } = run.variation.timing;
@@ -58,23 +58,23 @@ export function followsPods(object: KubeObject): boolean {
   return isService(object) && object.spec.type === 'LoadBalancer' && object.spec.externalTrafficPolicy === 'Local';
 }
 
-export function servicesOf(run: Run, workload: Workload): readonly Service[] {
+export function servicesOf(run: RehearsalRun, workload: Workload): readonly Service[] {
   return run.objects.filter(isService).filter((service) => selects(service, workload));
 }
 
 /** A headless Service beside another one, or one that lists unready pods, is for peers. */
-export function clientServicesOf(run: Run, workload: Workload): readonly Service[] {
+export function clientServicesOf(run: RehearsalRun, workload: Workload): readonly Service[] {
   const all = servicesOf(run, workload);
   const balanced = all.filter(({ spec }) => spec.clusterIP !== 'None');
   return balanced.length > 0 ? balanced : all.filter(({ spec }) => spec.publishNotReadyAddresses !== true && spec.ports?.length);
 }
 
-function morePortsOf(run: Run, object: KubeObject): readonly number[] {
+function morePortsOf(run: RehearsalRun, object: KubeObject): readonly number[] {
   if (!isService(object) || (object.spec.ports?.length ?? 0) < 2) return [];
   return run.workloads.flatMap((workload) => (selects(object, workload) ? portsOfOtherContainers(run, object, workload) : []));
 }
 
-function targetsOf(run: Run): readonly KubeObject[] {
+function targetsOf(run: RehearsalRun): readonly KubeObject[] {
   const { objects, workloads } = run;
   const services = workloads.flatMap((workload) => {
     const chosen = clientServicesOf(run, workload);

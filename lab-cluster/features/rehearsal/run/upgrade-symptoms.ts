@@ -1,11 +1,11 @@
 // Chooses the symptoms that count in an upgrade, which is judged only by what the change brings.
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import type { Observation } from './observations.ts';
-import type { Run } from './run.ts';
+import type { RehearsalRun } from './rehearsal-run.ts';
 import type { Symptom } from './symptom.ts';
 
 /** The report of the change explains its deletions, and names the changed objects that it cannot judge. */
-export function isLeftToChange(symptom: Symptom, run: Run): boolean {
+export function isLeftToChange(symptom: Symptom, run: RehearsalRun): boolean {
   const isDeleted = (object: KubeObject): boolean =>
     run.deleted.has(run.keyOf(object)) || run.deleted.has(`namespaces/${object.metadata.namespace}`);
   switch (symptom.type) {
@@ -25,7 +25,7 @@ export function isLeftToChange(symptom: Symptom, run: Run): boolean {
 }
 
 /** `problems` are those of the previous version. They get no findings, unless they have stopped the rehearsal itself. */
-export function newInUpgrade(run: Run, problems: readonly Observation[], seen: readonly Observation[]): readonly Observation[] {
+export function newInUpgrade(run: RehearsalRun, problems: readonly Observation[], seen: readonly Observation[]): readonly Observation[] {
   for (const {
     symptom,
     involved: [object],

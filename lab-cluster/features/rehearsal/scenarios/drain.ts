@@ -1,7 +1,7 @@
 // Drains nodes, as an upgrade of the cluster does. Like kubectl, it waits for evicted pods and not for their replacements.
 import type { Pod } from '../../../api/core/pod/types.ts';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
@@ -35,7 +35,7 @@ export const drain = defineScenario({
   },
 });
 
-function evict(run: Run, isChosen: (pod: Pod) => boolean): void {
+function evict(run: RehearsalRun, isChosen: (pod: Pod) => boolean): void {
   const chosen = (): readonly OwnedPod[] => evictablePods(run).filter(({ pod }) => isChosen(pod));
   let second = 0;
   for (const _ of run.whileProgressing()) {
@@ -52,6 +52,6 @@ function evict(run: Run, isChosen: (pod: Pod) => boolean): void {
 }
 
 /** Only the application's pods: the add-ons and stand-ins of the cluster are not rehearsed. */
-function evictablePods(run: Run): readonly OwnedPod[] {
+function evictablePods(run: RehearsalRun): readonly OwnedPod[] {
   return run.workloads.flatMap(({ object }) => (object.kind === 'DaemonSet' ? [] : run.podsOf({ object }).map((pod) => ({ pod, object }))));
 }

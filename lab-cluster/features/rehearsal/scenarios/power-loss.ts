@@ -1,6 +1,6 @@
 // Switches off the nodes or zones whose loss hurts most, one after the other.
 import { type Domain, gather, nodeGroups } from '../run/placement.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { servicesOf, underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
 
@@ -23,7 +23,7 @@ export const zoneLoss = defineScenario({
   play: (run) => losePower(run, 'zone'),
 });
 
-function losePower(run: Run, domain: Domain): void {
+function losePower(run: RehearsalRun, domain: Domain): void {
   gather(run, domain);
   for (const nodes of victimsOf(run, domain)) {
     underTraffic(run, 'power-loss', () => switchOff(run, nodes));
@@ -32,7 +32,7 @@ function losePower(run: Run, domain: Domain): void {
   }
 }
 
-export function switchOff(run: Run, machines: readonly string[]): void {
+export function switchOff(run: RehearsalRun, machines: readonly string[]): void {
   for (const machine of machines) {
     run.cluster.apply({ type: 'machine', machine, change: 'switchOff' });
     run.deadNodes.add(machine);
@@ -40,14 +40,14 @@ export function switchOff(run: Run, machines: readonly string[]): void {
   run.wait(OFF_SECONDS);
 }
 
-export function switchOn(run: Run): void {
+export function switchOn(run: RehearsalRun): void {
   for (const machine of run.deadNodes) run.cluster.apply({ type: 'machine', machine, change: 'switchOn' });
   run.deadNodes.clear();
   run.wait(RETURN_SECONDS);
 }
 
 /** Each group that has all pods behind a Service, and further ones until every workload has lost a pod. */
-function victimsOf(run: Run, domain: Domain): ReadonlySet<readonly string[]> {
+function victimsOf(run: RehearsalRun, domain: Domain): ReadonlySet<readonly string[]> {
   const groups = nodeGroups(run, domain);
   const homes = run.workloads.map((workload) => {
     const pods = run.podsOf(workload);

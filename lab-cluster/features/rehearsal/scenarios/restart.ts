@@ -4,7 +4,7 @@ import { commonClaim, type MountedPath, runningMounts } from '../run/claim-mount
 import { dataFoldersOf, noteScratchVolumes } from '../run/data-folders.ts';
 import { hasMarker, writeMarker } from '../run/marker-file.ts';
 import { onOtherNodes } from '../run/placement.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
 import { defineScenario } from './scenario.ts';
@@ -54,6 +54,6 @@ export const restart = defineScenario({
   },
 });
 
-function pathIn(run: Run, pod: Pod, { placed, folder }: DataFolder): MountedPath {
+function pathIn(run: RehearsalRun, pod: Pod, { placed, folder }: DataFolder): MountedPath {
   return { mounts: runningMounts(run, pod, placed.container.name), path: folder };
 }

@@ -1,5 +1,5 @@
 // A scenario does something to an application that has started. It reports symptoms, and knows nothing of their causes.
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 
 export interface Scenario {
   /** Users write it after `--only`, so it never changes. */
@@ -14,7 +14,7 @@ export interface Scenario {
   /** Another scenario that the repairs of its findings must pass. */
   readonly alsoProvenBy?: string;
   /** `skipped`: it applies to no workload. */
-  play(run: Run): 'skipped' | void;
+  play(run: RehearsalRun): 'skipped' | void;
 }
 
 export function defineScenario(scenario: Scenario): Scenario {

@@ -11,7 +11,7 @@ import { inspect } from '../run/inspect.ts';
 import { installUpgrade } from '../run/install.ts';
 import { hasMarker, hasShell, writeMarker } from '../run/marker-file.ts';
 import { nodesWithDisks, onOtherNodes } from '../run/placement.ts';
-import type { Run } from '../run/run.ts';
+import type { RehearsalRun } from '../run/rehearsal-run.ts';
 import { containerSuccessors, lastingOf, workloadSuccessors } from '../../../manifests/application/successors.ts';
 import type { DataFolder } from '../run/symptom.ts';
 import { underTraffic } from '../run/traffic.ts';
@@ -55,7 +55,7 @@ interface MarkedContainer extends RunningContainer {
   readonly markers: ReadonlyMap<string, string | undefined>;
 }
 
-function markData(run: Run, workload: Workload, placed: PlacedContainer): MarkedContainer | undefined {
+function markData(run: RehearsalRun, workload: Workload, placed: PlacedContainer): MarkedContainer | undefined {
   const old = runningContainer(run, workload, placed);
   if (old === undefined) return undefined;
   const onClaims = old.folders.filter((data) => isOnClaim(data, workload));
@@ -64,7 +64,7 @@ function markData(run: Run, workload: Workload, placed: PlacedContainer): Marked
   return { ...old, markers: new Map(onClaims.map((data) => [data.folder, writeMarker(run, workload, old.pod, data)])) };
 }
 
-function compare(run: Run, old: MarkedContainer, next: RunningContainer | undefined): void {
+function compare(run: RehearsalRun, old: MarkedContainer, next: RunningContainer | undefined): void {
   const paths = new Set([...old.markers.keys(), ...old.mounts.map(({ at }) => at)]);
   // A data folder stands for its whole mount once it has moved or has been reported.
   const settled = new Set<string | undefined>();
@@ -90,14 +90,14 @@ function expectedFolder(old: MarkedContainer, { placed, folders, mounts }: Runni
 }
 
 /** False if the loss is in doubt: another workload may have another task, and an unknown program may follow a mount that has moved. */
-function hasLostMarker(run: Run, old: MarkedContainer, next: RunningContainer, path: string, data: DataFolder): boolean {
+function hasLostMarker(run: RehearsalRun, old: MarkedContainer, next: RunningContainer, path: string, data: DataFolder): boolean {
   const marker = old.markers.get(path);
   if (marker === undefined || isReplaced(run, old, next)) return false;
   const places = data.isGuessed && mountAt(path, next.mounts) === undefined ? [data, ...next.folders] : [data];
   return !places.some((each) => hasMarker(run, next.pod, each, marker)) && hasShell(run, next.pod, data);
 }
 
-function reportChange(run: Run, old: RunningContainer, next: RunningContainer | undefined, path: string): void {
+function reportChange(run: RehearsalRun, old: RunningContainer, next: RunningContainer | undefined, path: string): void {
   run.report({
     type: 'mount-changed',
     object: old.workload.object,
@@ -109,7 +109,7 @@ function reportChange(run: Run, old: RunningContainer, next: RunningContainer | 
   });
 }
 
-function isReplaced(run: Run, old: RunningContainer, next: RunningContainer): boolean {
+function isReplaced(run: RehearsalRun, old: RunningContainer, next: RunningContainer): boolean {
   return run.keyOf(old.workload.object) !== run.keyOf(next.workload.object);
 }
 
@@ -118,7 +118,7 @@ function isIn(release: Release | undefined, { object }: Workload): boolean {
 }
 
 /** It is in the first pod. In a StatefulSet, that is the same member before and after. */
-function runningContainer(run: Run, workload: Workload, placed: PlacedContainer): RunningContainer | undefined {
+function runningContainer(run: RehearsalRun, workload: Workload, placed: PlacedContainer): RunningContainer | undefined {
   const pods = run.podsOf(workload).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const [pod] = pods.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   const folders = dataFoldersOf(run, workload).filter((data) => data.placed === placed);

@@ -19,7 +19,8 @@ import type { EditedFile } from '../../../pictures/inside/what-if/change-types.t
 import { restartAs } from '../../runner/restart.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import type { ResultNote } from '../result/notes.ts';
-import { awaited, type Run, type Steps } from '../run/run.ts';
+import { awaited, type CopyRun, type Steps } from '../run/copy-run.ts';
+import { withoutSecretValues } from '../../../api/shared/errors/secret-values.ts';
 
 export interface EditedObject {
   readonly key: string;
@@ -39,7 +40,7 @@ const REPLACED_KINDS = ['Pod', 'Job', 'PersistentVolumeClaim'];
 const DELETION_US = 2_000_000;
 
 /** If a file is refused, it returns the line and the fix. */
-export function* applyFiles({ cluster }: Run, files: readonly EditedFile[], namespace: string): Steps<AppliedEdit | string> {
+export function* applyFiles({ cluster }: CopyRun, files: readonly EditedFile[], namespace: string): Steps<AppliedEdit | string> {
   const api = new ClusterApi(cluster);
   const mapper = new RestMapper(api);
   const parts = files.map(({ name, text }) => ({ path: name, text }));
@@ -63,7 +64,7 @@ export function* applyFiles({ cluster }: Run, files: readonly EditedFile[], name
 }
 
 /** Returns the API server's words if it fails. */
-export function* applyRepair(run: Run, { object, edits }: ProblemEdit): Steps<AppliedEdit | string> {
+export function* applyRepair(run: CopyRun, { object, edits }: ProblemEdit): Steps<AppliedEdit | string> {
   const { cluster } = run;
   const api = new ClusterApi(cluster);
   const { apiVersion, kind, metadata } = object;
@@ -77,19 +78,20 @@ export function* applyRepair(run: Run, { object, edits }: ProblemEdit): Steps<Ap
   const body = JSON.stringify({ ...edited, metadata: { ...edited.metadata, resourceVersion: undefined } });
   const response = yield* awaited(api.request({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body }));
   if (!isFailure(response)) return { objects: [{ key, before, after: response.body as KubeObject }], notes: yield* unstick(run, before) };
+  const refusal = withoutSecretValues(response.body as Status, path).message;
   const holdsData = kind === 'PersistentVolumeClaim' && valueAt(before, ['spec', 'volumeName']) !== undefined;
-  if (!REPLACED_KINDS.includes(kind) || holdsData) return (response.body as Status).message ?? `status ${response.code}`;
+  if (!REPLACED_KINDS.includes(kind) || holdsData) return refusal ?? `status ${response.code}`;
   yield* awaited(api.request({ method: 'DELETE', path, query: { propagationPolicy: 'Background', gracePeriodSeconds: '0' } }));
   if (kind === 'PersistentVolumeClaim') yield* run.runTo(cluster.nowUs + DELETION_US);
   yield* awaited(restartAs(cluster, api, edited));
   const after = cluster.objectAt(key);
-  if (after === undefined || after.metadata.uid === before.metadata.uid) return (response.body as Status).message ?? '';
+  if (after === undefined || after.metadata.uid === before.metadata.uid) return refusal ?? '';
   const text = `Kubernetes cannot change this field of a ${kind}, so the copy deleted ${metadata.name} and created it again. You must do the same.`;
   return { objects: [{ key, before, after }], notes: [{ text, brief: `${metadata.name} deleted and created again` }] };
 }
 
 /** A StatefulSet waits for an unready pod for ever, also after its template has changed. */
-function* unstick({ cluster }: Run, workload: KubeObject): Steps<readonly ResultNote[]> {
+function* unstick({ cluster }: CopyRun, workload: KubeObject): Steps<readonly ResultNote[]> {
   const pods: readonly Pod[] = workload.kind === 'StatefulSet' ? allPodsOf(cluster.whySource(), workload) : [];
   const stuck = pods.filter((pod) => !isPodReady(pod));
   const api = new ClusterApi(cluster);

@@ -7,7 +7,7 @@ import { hasFinding } from '../../../explain/judge/why-types.ts';
 import { workloadOf } from '../../../manifests/application/workload.ts';
 import { until, untilProgramsRun, workloadsOf } from '../../runner/waiting.ts';
 import type { ResultNote } from '../result/notes.ts';
-import { passing, Run, type Steps } from '../run/run.ts';
+import { passing, CopyRun, type Steps } from '../run/copy-run.ts';
 import { userObjects } from './concerned.ts';
 
 /** All that What if reads from the user's cluster. */
@@ -43,18 +43,15 @@ export function presentOf(cluster: Cluster, options: ClusterOptions): Present | 
     const text = `Both copies begin with your fault: ${plan.title}. A fault in a container ends with its pod, whatever the edit is.`;
     return { text, brief: 'with your active faults' };
   });
-  const lost = (snapshot.tooLarge ?? []).map((name): ResultNote => {
-    return { text: `The copies lack the files of ${name}, which are too large.`, brief: 'without large files', isAssumption: true };
-  });
-  return { options, snapshot, objects, looks: cluster.diagrams.looks.all, notes: [...faults, ...lost] };
+  return { options, snapshot, objects, looks: cluster.diagrams.looks.all, notes: faults };
 }
 
 /** Copies of one variant have the same history until one of them gets the edit. */
-export function* startCopy({ options, snapshot, looks, objects }: Present, variant: number): Steps<Run> {
+export function* startCopy({ options, snapshot, looks, objects }: Present, variant: number): Steps<CopyRun> {
   const state = { ...snapshot.state, starts: snapshot.state.starts + variant };
   const { cluster } = yield* startSnapshot(options, { ...snapshot, state });
   cluster.diagrams.looks.keep(looks);
-  const run = new Run(cluster);
+  const run = new CopyRun(cluster);
   const watched = { cluster, keys: objects.working, stepSeconds: 1 };
   const isAsBefore = (): boolean =>
     !workloadsOf(watched).some(({ object }) => isDown(object)) && objects.broken.every((key) => cluster.why(key)?.verdict === 'broken');

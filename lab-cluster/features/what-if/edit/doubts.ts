@@ -10,6 +10,7 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { podRecords } from '../../../components/node/pod-records.ts';
 import { restartsIn } from '../../../explain/boxes/workload/pod-lives.ts';
 import { type Workload, workloadOf } from '../../../manifests/application/workload.ts';
+import { ROLLING_KINDS } from '../../runner/restart.ts';
 import { storeKeyOf, workloadsOf } from '../../runner/waiting.ts';
 import { healthOf, type RunProblem } from '../result/problems.ts';
 import { podsOf } from '../run/workload-pods.ts';
@@ -68,12 +69,28 @@ export function podDoubts(copy: EditedCopy): readonly RunProblem[] {
   });
 }
 
+/** The workloads that would get new pods after a deletion, and that have yet to start a container with their edited ConfigMap or Secret. */
+export function staleWorkloads(copy: EditedCopy): readonly KubeObject[] {
+  const { cluster, judged } = copy;
+  const objects = workloadsOf({ cluster, keys: judged }).map(({ object }) => object);
+  return objects.filter((object) => {
+    const source = ROLLING_KINDS.includes(object.kind) ? editedData(object, copy) : undefined;
+    const pods = podsOf(cluster, storeKeyOf(cluster, object));
+    return source !== undefined && pods.length > 0 && !pods.some((pod) => hasStartedWith(source, pod, copy));
+  });
+}
+
 /** The workload itself if its pods' spec has changed, or else an edited ConfigMap or Secret that it uses. */
 function changedSource({ object, spec }: Workload, pods: readonly Pod[], { cluster, edited }: EditedCopy): KubeObject | undefined {
   const own = edited.find(({ key }) => key === storeKeyOf(cluster, object));
   const hasNewSpec = own !== undefined && !deepEqual(own.before && workloadOf(own.before)?.spec, workloadOf(own.after)?.spec ?? spec);
   if (hasNewSpec && !(object.kind === 'Deployment' && pods.some((pod) => runsTemplate(cluster, pod, spec)))) return object;
-  const links = cluster.parts.application.at().linksOf(object);
+  return editedData(object, { cluster, edited });
+}
+
+/** An edited ConfigMap or Secret that the workload uses. */
+export function editedData(workload: KubeObject, { cluster, edited }: Pick<EditedCopy, 'cluster' | 'edited'>): KubeObject | undefined {
+  const links = cluster.parts.application.at().linksOf(workload);
   const needed = links.flatMap(({ role, targets }) => (role === 'needs' ? targets.map((each) => storeKeyOf(cluster, each)) : []));
   const hasNewData = ({ before, after }: EditedObject): boolean => !deepEqual(valueAt(before, ['data']), valueAt(after, ['data']));
   return edited.find((each) => needed.includes(each.key) && hasNewData(each))?.after;

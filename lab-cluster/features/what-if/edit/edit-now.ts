@@ -5,23 +5,28 @@ import type { Cluster } from '../../../cluster/cluster-types.ts';
 import { restartsIn } from '../../../explain/boxes/workload/pod-lives.ts';
 import type { ProblemEdit } from '../../../explain/judge/edits/edit-types.ts';
 import { isSettled } from '../../../explain/judge/settled/workload-state.ts';
+import { titleOf } from '../../../manifests/application/object-names.ts';
 import type { EditedFile } from '../../../pictures/inside/what-if/change-types.ts';
 import type { WhatIfRefusal } from '../../../pictures/inside/what-if/what-if-types.ts';
 import { changedFields } from '../../forecast/changed-fields.ts';
-import { LastingWatch } from '../../runner/lasting-watch.ts';
-import { until, untilProgramsRun, workloadsOf } from '../../runner/waiting.ts';
+import { deletePodsOf } from '../../runner/restart.ts';
+import { until, untilProgramsRun, type Wait, workloadsOf } from '../../runner/waiting.ts';
 import type { ResultNote } from '../result/notes.ts';
+import { steadyRequests } from '../result/steady-requests.ts';
+import { warningSigns } from '../result/warning-signs.ts';
 import { addTraffic, LEAD_US } from '../run/additions.ts';
-import { passing, type Run, type Steps } from '../run/run.ts';
+import { awaited, passing, type CopyRun, type Steps } from '../run/copy-run.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import type { RunPair, Scenario } from '../scenario.ts';
 import { isForClients } from '../subject.ts';
 import { type AppliedEdit, applyFiles, applyRepair } from './applied-edit.ts';
 import { concernedKeys, userObjects } from './concerned.ts';
 import { type Present, startCopy } from './copy.ts';
-import { type EditedCopy, podDoubts, ruleDoubts, unrepeatedDoubts } from './doubts.ts';
+import { type EditedCopy, podDoubts, ruleDoubts, staleWorkloads, unrepeatedDoubts } from './doubts.ts';
 import { triedEdit } from './edited-fields.ts';
+import { editedWorkloads, restartRollouts } from './plain-rollout.ts';
 import { withMeasuredMemory, withNextRepair } from './proposal.ts';
+import { questionsOfEdit } from './questions.ts';
 
 export type Edit = { readonly files: readonly EditedFile[]; readonly namespace: string } | ProblemEdit;
 
@@ -67,21 +72,22 @@ export class EditNow implements Scenario {
     const keys = edited.map(({ key }) => key);
     const concerned = [...new Set([...concernedKeys(cluster, keys), ...concernedKeys(before.cluster, keys)])];
     const services = concerned.filter((key) => takesRequests(before.cluster, key)).slice(0, MAX_SERVICES);
-    for (const run of [before, after])
-      for (const service of services)
-        addTraffic(run, service, () => (run.cluster.nowUs < atUs + FIRST_RATE_US ? RATES.first : RATES.later));
-    yield* settle(before, after, { cluster, edited, judged: concerned, atUs, oldPods });
+    for (const run of [before, after]) sendRequests(run, services, atUs);
+    const copy = { cluster, edited, judged: concerned, atUs, oldPods };
+    yield* settle(before, after, copy);
     const longer = variant === 0 && 'edits' in edit ? withNextRepair(edit, cluster) : undefined;
     if (longer !== undefined) {
       this.#edit = longer;
       return yield* this.runPair(variant);
     }
+    const plainRollout = yield* this.#runPlainRollout(variant, copy, services);
     this.share = 1;
     const isNewlyBroken = (key: string): boolean => isBroken(cluster, key) && !isBroken(before.cluster, key);
     const judged = [...new Set([...concerned, ...[...userObjects(cluster).keys()].filter(isNewlyBroken)])];
     const [key = ''] = judged.filter((each) => workloadsOf({ cluster, keys: [each] }).length > 0);
     const object = cluster.objectAt(key);
     const [broken, troubled] = [present.objects.broken, present.objects.troubled].map((all) => all.filter((each) => judged.includes(each)));
+    const notes = [...this.#notes(applied, services, judged)];
     return {
       runs: [
         { run: before, pod: undefined },
@@ -91,10 +97,15 @@ export class EditNow implements Scenario {
       judged,
       tried: triedEdit(edited, 'edits' in edit ? edit : undefined),
       subject: object && { key, object, atUs: cluster.nowUs, pod: undefined, autoscaler: undefined },
-      notes: this.#notes(applied, services, judged),
+      notes,
       edit: {
         atUs,
         troubled: troubled ?? [],
+        plainRollout,
+        *restartStalePods() {
+          notes.push(...(yield* restartStalePods(after, copy)));
+        },
+        questions: () => questionsOfEdit({ ...copy, judged }, before.cluster, applied.objects),
         doubts: (problems) => [
           ...unrepeatedDoubts(cluster, broken ?? [], problems),
           ...podDoubts({ cluster, edited, judged, atUs, oldPods }),
@@ -102,6 +113,23 @@ export class EditNow implements Scenario {
         ],
       },
     };
+  }
+
+  /** Undefined unless the edit has replaced or removed the pods of a working application, and has lost something on the way. */
+  *#runPlainRollout(variant: number, copy: EditedCopy, services: readonly string[]): Steps<CopyRun | undefined> {
+    const { cluster, judged, atUs } = copy;
+    const workloads = editedWorkloads(copy.edited);
+    const hasFailure = judged.some((key) => isBroken(cluster, key) || this.#present.objects.broken.includes(key));
+    if (workloads.length === 0 || hasFailure) return undefined;
+    const { failed } = steadyRequests(cluster, judged, { fromUs: atUs, toUs: cluster.nowUs });
+    // Without requests, only the time without a ready pod can tell.
+    if (failed === 0) return undefined;
+    const run = yield* startCopy(this.#present, variant);
+    restartRollouts(run, workloads);
+    run.catchUp();
+    sendRequests(run, services, atUs);
+    yield* run.runTo(cluster.nowUs);
+    return run;
   }
 
   #notes({ notes }: AppliedEdit, services: readonly string[], judged: readonly string[]): readonly ResultNote[] {
@@ -115,6 +143,24 @@ export class EditNow implements Scenario {
   }
 }
 
+function sendRequests(run: CopyRun, services: readonly string[], editUs: number): void {
+  for (const service of services) addTraffic(run, service, () => (run.cluster.nowUs < editUs + FIRST_RATE_US ? RATES.first : RATES.later));
+}
+
+/** A pod reads its variables and most of its files only when it starts, so a wrong ConfigMap would otherwise fail days later. */
+function* restartStalePods(run: CopyRun, copy: EditedCopy): Steps<readonly ResultNote[]> {
+  const { cluster, api } = run;
+  const stale = staleWorkloads(copy);
+  if (stale.length === 0) return [];
+  run.stopTraffic();
+  yield* awaited(deletePodsOf(cluster, api, stale));
+  yield* run.runTo(cluster.nowUs + AFTERWARDS_US);
+  yield* passing(untilOver(run, copy), run);
+  yield* passing(untilProgramsRun({ cluster, keys: copy.judged, stepSeconds: 2 }), run);
+  const text = `Running pods may never notice an edited ConfigMap or Secret, so the copy also restarted the pods of ${listed(stale.map(titleOf))}.`;
+  return [{ text, brief: 'pods restarted after the edit' }];
+}
+
 function takesRequests(cluster: Cluster, key: string): boolean {
   const service = key.startsWith('services/') ? (cluster.objectAt(key) as Service | undefined) : undefined;
   return service !== undefined && isForClients(service);
@@ -124,8 +170,8 @@ function isBroken(cluster: Cluster, key: string): boolean {
   return cluster.why(key)?.verdict === 'broken';
 }
 
-/** Runs both until each workload of the edited copy has settled, or has a new pod that is broken. */
-function* settle(before: Run, after: Run, { cluster, judged, oldPods, atUs }: EditedCopy): Steps {
+/** Waits until each workload of the edited copy has settled, or has a new pod that is broken. */
+function untilOver(after: CopyRun, { cluster, judged, oldPods }: EditedCopy): Wait<unknown> {
   const watched = { cluster, keys: judged, stepSeconds: 2 };
   const isOver = (key: string): boolean => {
     const [workload] = workloadsOf({ cluster, keys: [key] });
@@ -135,15 +181,14 @@ function* settle(before: Run, after: Run, { cluster, judged, oldPods, atUs }: Ed
     const isOfNewPod = cause?.object.kind === 'Pod' && !oldPods.has(cause.object.uid);
     return verdict === 'broken' && standing === 'lasting' && isOfNewPod && workload.object.kind !== 'Job';
   };
-  yield* passing(
-    until(watched, () => judged.every(isOver)),
-    before,
-    after,
-  );
-  yield* passing(untilProgramsRun(watched), before, after);
-  const isFailing = new LastingWatch({ ...watched, cluster: before.cluster }, before.memory)
-    .signs()
-    .some(({ type }) => type === 'probe-fails');
+  return until(watched, () => judged.every(isOver));
+}
+
+function* settle(before: CopyRun, after: CopyRun, copy: EditedCopy): Steps {
+  const { cluster, judged, atUs } = copy;
+  yield* passing(untilOver(after, copy), before, after);
+  yield* passing(untilProgramsRun({ cluster, keys: judged, stepSeconds: 2 }), before, after);
+  const isFailing = warningSigns(before, judged, before.cluster.nowUs).some(({ type }) => type === 'probe-fails');
   const keepsRestarting = isFailing || judged.some((key) => podsOf(before.cluster, key).some((pod) => restartsIn(pod) > 0));
   const endUs = Math.max(cluster.nowUs + AFTERWARDS_US, keepsRestarting ? atUs + RESTARTS_US : 0);
   for (const run of [before, after]) yield* run.runTo(endUs);

@@ -7,7 +7,7 @@ import { firstEdit } from '../../../explain/judge/edits/problem-edit.ts';
 import { podRecords } from '../../../components/node/pod-records.ts';
 import { storeKeyOf } from '../../runner/waiting.ts';
 import { peakOf } from '../result/field-lanes.ts';
-import type { Steps } from '../run/run.ts';
+import type { Steps } from '../run/copy-run.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import { applyRepair } from './applied-edit.ts';
 import { concernedKeys } from './concerned.ts';

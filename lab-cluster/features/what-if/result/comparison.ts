@@ -4,12 +4,15 @@ import { periodText } from '../../../pictures/inside/amounts.ts';
 import type { Lanes } from '../../../pictures/inside/lane-types.ts';
 import { topOfCurve } from '../../../pictures/inside/lanes/paint-lane.ts';
 import type { RunComparison, ShownRun } from '../../../pictures/inside/what-if/what-if-types.ts';
+import { type Evidence, resultOf } from '../../runner/result/result.ts';
 import type { RunPair } from '../scenario.ts';
 import { differencesOf, type RunDifference } from './differences.ts';
 import { type MeasureId, measuresOf } from './measures.ts';
 import { judgedNotes } from './notes.ts';
+import { isUnclear, type RunProblem } from './problems.ts';
 import type { ReadingPair, RunReading } from './readings.ts';
 import { type ResultFacts, resultWords } from './result-words.ts';
+import { blameFor, rolloutText } from './rollout-losses.ts';
 import { clauseOf } from './shared-words.ts';
 
 type Readings = readonly [ReadingPair, ...ReadingPair[]];
@@ -35,8 +38,10 @@ export function comparisonOf(
   const isAssumed = notes.some(({ isAssumption }) => isAssumption);
   const wantsNoPods = tried.fields.some(({ path, after: value }) => path.join() === 'spec,replicas' && value === '0');
   const stopsAllPods = tried.facts.edit !== 'none' && (wantsNoPods || (edit === undefined && before.hasRun && !after.hasRun));
+  const questions = edit === undefined || watched.problems.length > 0 ? [] : edit.questions();
   const words = resultWords({
-    ...{ ...tried.facts, check, differences, isAssumed, stopsAllPods },
+    ...{ ...tried.facts, check, differences, isAssumed, stopsAllPods, questions },
+    rolloutLoss: rolloutText(differences, pair.subject),
     hasRollout: before.hasRollout || after.hasRollout,
     hasDeletion: before.figures.stop !== undefined,
     outlastsTraffic: after.outlastsTraffic,
@@ -54,6 +59,9 @@ export function comparisonOf(
     failures.filter(({ finding }) => finding === wanted).map((each) => upperFirst(clauseOf(each)));
   const worse = [...(stopsAllPods ? ['No pod runs'] : []), ...clausesOf('loss')];
   const ending = endingOf(readings, watched, isAssumed);
+  // A replay changes a field on which a program's behaviour depends, so any assumption leaves it open.
+  const restsOnAssumption = edit === undefined ? isAssumed : questions.length > 0;
+  const isOpen = restsOnAssumption || ending === 'unknown' || check === 'impossible';
   const [first, ...more] = tried.fields;
   const shown = (reading: RunReading, value = ''): ShownRun => ({
     value,
@@ -66,9 +74,9 @@ export function comparisonOf(
   ];
   return {
     ...words,
-    ...{ ending, worse, fields: tried.fields, changes: tried.changes },
+    ...{ ending, worse, questions, fields: tried.fields, changes: tried.changes },
     kind: edit === undefined ? 'replay' : 'edit',
-    result: resultOf(ending, worse, check),
+    result: check === 'running' ? 'not-judged' : resultOf(evidenceOf({ problems: watched.problems, worse, isOpen })).outcome,
     better: stopsAllPods ? [] : clausesOf('gain'),
     problems: watched.problems.map(({ object, cause, text, advice }) => ({ object, cause, text, advice })),
     testedSeconds: Math.round(testedUs / 1e6),
@@ -109,6 +117,8 @@ function differencesIn({ tried, edit, subject, judged }: RunPair, readings: Read
     // The edit loses its requests once, but the unchanged copy would go on losing them.
     const isRecurring = isRepaired && each.measure.isFailure === true && each.before.some((value) => value > 0);
     if (isRecurring && each.finding === 'loss') return [{ ...each, finding: 'chance' }];
+    const blame = each.finding === 'gain' || each.finding === 'same' ? undefined : blameFor(each, readings);
+    if (blame === 'rollout') return [{ ...each, finding: 'same', isOfRollout: true }];
     const isNew = !wasBroken && each.measure.isFailure === true && each.before.every((value) => value === 0);
     return [isNew && each.finding === 'chance' && (each.after[0] ?? 0) > 0 ? { ...each, finding: 'loss' } : each];
   });
@@ -120,10 +130,14 @@ function endingOf(readings: Readings, { problems }: RunReading, isAssumed: boole
   return isAssumed ? 'assumed' : 'healthy';
 }
 
-function resultOf(ending: RunComparison['ending'], worse: readonly string[], check: ResultFacts['check']): RunComparison['result'] {
-  if (check === 'running') return 'not-judged';
-  if (ending === 'failing' || worse.length > 0) return 'failed';
-  return ending === 'healthy' && check === 'done' ? 'passed' : 'not-judged';
+/** `worse` lists what fails more often. While the simulation may be at fault for a problem, it may also be for those losses. */
+function evidenceOf({ problems, worse, isOpen }: { problems: readonly RunProblem[]; worse: readonly string[]; isOpen: boolean }): Evidence {
+  const failing = problems.filter((each) => each.state === 'failing' && !isUnclear(each));
+  const hasDoubt = problems.some(isUnclear);
+  return {
+    failures: hasDoubt ? failing : [...failing, ...worse],
+    ledger: isOpen || hasDoubt ? [{ type: 'unclear-failure', objects: [] }] : [],
+  };
 }
 
 /** What is only assumed has not been tested. */
@@ -136,6 +150,7 @@ function testedText({ edit }: RunPair, { figures }: RunReading, testedUs: number
 }
 
 function summaryOf({ figures: { health, duration, stop, outdated }, problems }: RunReading, work: string): string {
+  if (health === 1 && problems[0]?.isUnproven === true) return 'open question';
   if (health === 1) return problems[0]?.state === 'failing' ? 'ends broken' : 'not finished';
   if (outdated) return `${outdated} not updated`;
   if (duration) return `${work} ${periodText(duration)}`;

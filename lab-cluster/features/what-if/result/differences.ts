@@ -10,6 +10,8 @@ export interface RunDifference {
   readonly before: readonly number[];
   readonly after: readonly number[];
   readonly finding: 'gain' | 'loss' | 'chance' | 'same';
+  /** The changed run has lost more, but a rollout without the edit would too. The finding is then `same`. */
+  readonly isOfRollout?: true;
 }
 
 /** It leaves out the measures that the first pair has not tested. */

@@ -1,8 +1,9 @@
 // Says what still fails with a change, and whether the change has only postponed it.
 import { upperFirst } from '../../../base/text/phrases.ts';
 import { periodText } from '../../../pictures/inside/amounts.ts';
+import { growthText } from '../../runner/watch/memory-watch.ts';
 import type { RunDifference } from './differences.ts';
-import { growthText, type RunProblem } from './problems.ts';
+import type { RunProblem } from './problems.ts';
 import { arrow, type ChangeFacts, condition, type Said } from './shared-words.ts';
 
 interface FailingFacts extends ChangeFacts {

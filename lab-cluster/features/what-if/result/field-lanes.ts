@@ -9,7 +9,7 @@ import { amountText } from '../../../pictures/inside/amounts.ts';
 import type { Lane, LaneMark } from '../../../pictures/inside/lane-types.ts';
 import type { PodBox } from '../../../pictures/inside/pod-types.ts';
 import { podLanes } from '../../../pictures/inside/pod/pod-lanes.ts';
-import type { MemoryCurve } from '../../runner/memory-watch.ts';
+import type { MemoryCurve } from '../../runner/watch/memory-watch.ts';
 
 /** What the lanes are about. `pods` is the usual chart of the workload. */
 export type LaneFocus = 'memory' | 'probes' | 'pods';

@@ -16,9 +16,8 @@ import { workloadCounts } from '../../../explain/view-model/workload-counts.ts';
 import type { Lanes } from '../../../pictures/inside/lane-types.ts';
 import { podLanes } from '../../../pictures/inside/pod/pod-lanes.ts';
 import type { Member } from '../run/census.ts';
-import type { Run, Steps } from '../run/run.ts';
+import type { CopyRun, Steps } from '../run/copy-run.ts';
 import type { Counts, Incident } from '../run/workload-log.ts';
-import { LastingWatch, type WarningSign } from '../../runner/lasting-watch.ts';
 import type { FinishedRun, RunPair } from '../scenario.ts';
 import { failedAtPod, type LaneSubject } from '../subject.ts';
 import { killsIn, type LaneFocus, memoryLane, podLane, probeLanes, worstPod } from './field-lanes.ts';
@@ -26,10 +25,13 @@ import type { Figures } from './measures.ts';
 import { againstUnchanged, assumedIn, examine, healthOf, type RunProblem } from './problems.ts';
 import { podsOf } from '../run/workload-pods.ts';
 import { steadyRequests } from './steady-requests.ts';
+import { type WarningSign, warningSigns } from './warning-signs.ts';
 
 export interface RunReading {
   readonly lanes: Lanes;
   readonly figures: Figures;
+  /** For the run with an edit: what a rollout without that edit has lost. */
+  readonly ofPlainRollout?: Figures | undefined;
   readonly problems: readonly RunProblem[];
   /** What the judge assumes about the judged objects, as sentences. */
   readonly assumed: readonly string[];
@@ -68,18 +70,25 @@ export function* readPair(
   const [before, after] = readings;
   if (before === undefined || after === undefined) return undefined;
   const problems = againstUnchanged(after.problems, before.problems);
-  return [before, { ...after, problems, figures: { ...after.figures, health: healthOf(problems) } }];
+  const ofPlainRollout = plainRolloutFigures({ ...pair, subject });
+  return [before, { ...after, problems, ofPlainRollout, figures: { ...after.figures, health: healthOf(problems) } }];
+}
+
+function plainRolloutFigures({ edit, judged, subject, window }: RunPair): Figures | undefined {
+  const run = edit?.plainRollout;
+  if (run === undefined) return undefined;
+  return { failed: steadyRequests(run.cluster, judged, window).failed, downtime: subject && podCounts(subject, run, window).downtime };
 }
 
 /** So early, growing memory may still be part of a program's start. */
-function presentSigns({ cluster, memory }: Run, keys: readonly string[]): readonly WarningSign[] {
-  const signs = new LastingWatch({ cluster, keys, stepSeconds: 1 }, memory).signs();
+function presentSigns(run: CopyRun, keys: readonly string[]): readonly WarningSign[] {
+  const signs = warningSigns(run, keys, run.cluster.nowUs);
   return signs.filter(({ type }) => type === 'probe-fails' || type === 'back-off');
 }
 
 /** An edit can concern several workloads. The lanes show one that fails with it. */
 function troubledSubject({ edit, subject, runs }: RunPair, signs: readonly WarningSign[] = []): LaneSubject | undefined {
-  const keys = signs.flatMap(({ type, workload }) => (type === 'probe-not-run' ? [] : workload));
+  const keys = signs.map(({ workload }) => workload);
   const [key = ''] = keys;
   const object = runs[1].run.cluster.objectAt(key);
   return edit && subject && object && !keys.includes(subject.key) ? { ...subject, key, object } : undefined;
@@ -234,7 +243,7 @@ function fieldLanes(situation: Situation, { finished: { run, pod }, window, focu
 }
 
 /** A box chooses its lanes by its state, but both runs need the same ones. */
-function workloadLanes(cluster: Run['cluster'], subject: LaneSubject, situation: Situation, window: TimeWindow): Lanes | undefined {
+function workloadLanes(cluster: CopyRun['cluster'], subject: LaneSubject, situation: Situation, window: TimeWindow): Lanes | undefined {
   const { atUs, nowUs } = situation.source;
   const traffic = trafficLanes(situation, window);
   if (subject.autoscaler === undefined && !subject.object.kind.endsWith('Job'))
@@ -244,13 +253,13 @@ function workloadLanes(cluster: Run['cluster'], subject: LaneSubject, situation:
 }
 
 /** Another pod may have taken its name since it has gone. */
-export function boxOfPod(cluster: Run['cluster'], { key, object, life }: Member, window?: TimeWindow): ReturnType<typeof podBox> {
+export function boxOfPod(cluster: CopyRun['cluster'], { key, object, life }: Member, window?: TimeWindow): ReturnType<typeof podBox> {
   const last = cluster.parts.store.versionsOf(key).findLast(({ value }) => value?.metadata.uid === object.metadata.uid);
   const scale = window && { fromUs: window.fromUs, untilUs: window.toUs };
   return podBox(cluster, { kind: 'pod', name: keyOf(object) }, life === 'gone' ? last?.timeUs : undefined, scale);
 }
 
-function podCounts({ key, object }: LaneSubject, run: Run, window: TimeWindow): Figures {
+function podCounts({ key, object }: LaneSubject, run: CopyRun, window: TimeWindow): Figures {
   const log = run.logOf(key);
   const counts = inWindow(log.counts, window);
   const timeWith = (holds: (each: Counts) => boolean): number =>
@@ -268,7 +277,7 @@ function podCounts({ key, object }: LaneSubject, run: Run, window: TimeWindow): 
   };
 }
 
-function usage({ key, object }: LaneSubject, { cluster, census }: Run): Figures {
+function usage({ key, object }: LaneSubject, { cluster, census }: CopyRun): Figures {
   const newest = [...census.members.values()].findLast((each) => [each.root, each.key].includes(key) && each.object.kind === 'Pod');
   const requested = newest && podRequests((newest.object as Pod).spec);
   const metrics = autoscalerOf(cluster.parts, object)?.status?.currentMetrics;

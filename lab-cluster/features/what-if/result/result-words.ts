@@ -5,7 +5,7 @@ import type { FieldKind } from '../fields/field.ts';
 import type { RunDifference } from './differences.ts';
 import { stillFailing } from './failing-words.ts';
 import type { MeasureId, RunMeasure } from './measures.ts';
-import type { RunProblem } from './problems.ts';
+import { isUnclear, type RunProblem } from './problems.ts';
 import { arrow, type ChangeFacts, clauseOf, condition, type Said } from './shared-words.ts';
 
 export interface ResultFacts extends ChangeFacts {
@@ -22,6 +22,10 @@ export interface ResultFacts extends ChangeFacts {
   readonly failedWhere: string;
   /** Those of the changed run, the gravest first. */
   readonly problems: readonly RunProblem[];
+  /** What an edit leaves open although its run ends healthy, as sentences. */
+  readonly questions?: readonly string[];
+  /** Sentences about what any rollout would have lost. */
+  readonly rolloutLoss?: string;
   /** In both runs, counted from their start. */
   readonly firstRestartsUs?: readonly (number | undefined)[];
 }
@@ -62,6 +66,8 @@ function said(facts: ResultFacts): Said {
   const failure = effects.find(({ measure }) => measure.isFailure);
   const [problem] = facts.problems;
   const isBrokenByChange = failure?.finding === 'loss' && (failure.measure.id === 'health' || problem?.state !== 'failing');
+  if (problem?.isUnproven === true) return questioned(facts, problem);
+  if (problem !== undefined && isUnclear(problem)) return open(facts, problem);
   if (problem !== undefined && !isBrokenByChange) return problem.state === 'failing' ? stillFailing(facts, problem) : open(facts, problem);
   if (failure !== undefined) return failure.finding === 'gain' ? gained(facts, failure) : lost(facts, failure);
   // The picture shows the first pair, so the card must explain a difference there.
@@ -94,7 +100,7 @@ function stopped(facts: ResultFacts): Said {
   };
 }
 
-function open(facts: ResultFacts, { text }: RunProblem): Said {
+function open(facts: ResultFacts, { text }: Pick<RunProblem, 'text'>): Said {
   return {
     outcome: 'open',
     tone: 'plain',
@@ -104,8 +110,24 @@ function open(facts: ResultFacts, { text }: RunProblem): Said {
   };
 }
 
+function questioned(facts: ResultFacts, { text }: RunProblem): Said {
+  return {
+    outcome: 'open',
+    tone: 'plain',
+    headline: [{ text: 'Open question' }],
+    sentence: [
+      `${upperFirst(condition(facts))}, `,
+      { strong: 'the copy fails' },
+      ', but it might work with your real program and cluster.',
+    ],
+    price: text,
+  };
+}
+
 /** An edit need not gain anything that a run can show. */
 function harmless(facts: ResultFacts): Said {
+  const [question] = facts.questions ?? [];
+  if (question !== undefined && !facts.isAssumed) return open(facts, { text: question });
   const cleanTone = facts.isAssumed ? 'assumed' : 'good';
   const tone = facts.risk === '' ? cleanTone : 'plain';
   const verdict = facts.isAssumed ? 'is assumed to keep working' : 'stays healthy';
@@ -114,7 +136,7 @@ function harmless(facts: ResultFacts): Said {
     tone,
     headline: [{ text: facts.isAssumed ? 'Assumed healthy' : 'Still healthy', tone: tone === 'good' ? tone : undefined }],
     sentence: [`${upperFirst(condition(facts))}, the copy `, { strong: verdict }, '.'],
-    price: [facts.risk, priceOf(facts)].filter(Boolean).join(' ') || 'Nothing fails that did not fail before.',
+    price: [question, facts.risk, priceOf(facts), facts.rolloutLoss].filter(Boolean).join(' ') || 'Nothing fails that did not fail before.',
   };
 }
 
@@ -123,10 +145,12 @@ function gained(facts: ResultFacts, gain: RunDifference): Said {
   const losses = facts.differences.filter(({ finding }) => finding === 'loss');
   const skipsUpdate = OF_AN_UPDATE.includes(gain.measure.id) && losses.some(({ measure }) => measure.id === 'outdated');
   const isBetter = gain.measure.isFailure === true && !skipsUpdate && facts.risk === '';
-  const isClean = isBetter && leftOver(facts) === '' && !losses.some(({ measure }) => measure.isFailure);
+  const [question] = facts.questions ?? [];
+  const isSettled = question === undefined || facts.isAssumed;
+  const isClean = isBetter && isSettled && leftOver(facts) === '' && !losses.some(({ measure }) => measure.isFailure);
   const cleanTone = facts.isAssumed ? 'assumed' : 'good';
   const tone = isClean ? cleanTone : 'plain';
-  const price = [facts.risk, priceOf(facts), leftOver(facts), meanwhile(facts)].filter(Boolean).join(' ');
+  const price = [question, facts.risk, priceOf(facts), leftOver(facts), meanwhile(facts)].filter(Boolean).join(' ');
   const headline = arrow(gain, gain.measure.isFailure ? 'bad' : undefined, tone === 'good' ? 'good' : undefined);
   const isHealthAssumed = gain.measure.id === 'health' && facts.isAssumed;
   const clause = isHealthAssumed ? 'it is assumed to work' : (isClean && mechanism(facts, gain)) || clauseOf(gain);

@@ -11,7 +11,7 @@ import { storedKey } from '../fields/typed-change.ts';
 import { failedAtPod, type WhatIfSubject } from '../subject.ts';
 import type { FirstRun } from './first-run.ts';
 import type { Rerun } from './rerun.ts';
-import type { Run } from './run.ts';
+import type { CopyRun } from './copy-run.ts';
 
 export interface Additions {
   readonly fromUs: Micros;
@@ -75,7 +75,7 @@ export function addTo(run: Rerun, { fromUs, traffic, rulesLagMs }: Additions): v
 }
 
 /** `rate` says how many requests it sends in the next second. */
-export function addTraffic(run: Run, service: string, rate: () => number): void {
+export function addTraffic(run: CopyRun, service: string, rate: () => number): void {
   const { kubectl, kernel } = run.cluster.parts;
   const sim = kubectl.sim.child(`added traffic to ${service}`);
   run.addsTraffic = true;
@@ -83,7 +83,7 @@ export function addTraffic(run: Run, service: string, rate: () => number): void 
 }
 
 /** The client of rehearsals. It needs no pod, so it takes no room from the user's. */
-function* keepAsking(sim: Sim, run: Run, service: string, rate: () => number): Task<void> {
+function* keepAsking(sim: Sim, run: CopyRun, service: string, rate: () => number): Task<void> {
   const { parts } = run.cluster;
   // Each seed must meet the gaps at other instants.
   yield* sleep(sim, (sim.rng.unit() * 1000) / rate(), true);

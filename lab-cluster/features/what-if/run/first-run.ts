@@ -7,7 +7,7 @@ import { wordOf } from './census.ts';
 import { Counterparts, type Mentions, mentionsIn, withWords } from './counterparts.ts';
 import { drainedNode } from './drain.ts';
 import type { ReplayStart } from './late-start.ts';
-import { Run, type Steps } from './run.ts';
+import { CopyRun, type Steps } from './copy-run.ts';
 
 export interface Meaning {
   /** With the names that this run has generated. */
@@ -22,7 +22,7 @@ export interface Meaning {
 /** An input waits at most this long for the answers that had come before it. */
 export const ANSWER_US = 1_000_000;
 
-export class FirstRun extends Run {
+export class FirstRun extends CopyRun {
   readonly meanings = new Map<LoggedInput, Meaning>();
   readonly counterparts = new Counterparts(this.census);
   readonly start: ReplayStart;

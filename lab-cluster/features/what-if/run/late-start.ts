@@ -2,6 +2,7 @@
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import type { Micros } from '../../../base/sim/sim.ts';
 import type { Cluster, ClusterOptions, Input, LoggedInput } from '../../../cluster/cluster-types.ts';
+import { EMPTY_DIR } from '../../../cluster/saved/saved-volumes.ts';
 import { SAME_PODS } from '../../../cluster/saved/saved-pods.ts';
 import { TRAFFIC } from '../../../cluster/saved/saved-state.ts';
 import { stateAtRevision } from '../../../cluster/time/earlier-state.ts';
@@ -56,6 +57,8 @@ export function lateStart(
   if (podsOf(cluster, subject.key, subject.atUs).some((pod) => claimNamesOf(pod).length > 0)) return undefined;
   const state = stateAtRevision(cluster, store.revisionAt(atUs));
   if (state === undefined) return undefined;
+  // An emptyDir may have been filled since then, so the pods begin with empty ones.
+  const volumes = Object.fromEntries(Object.entries(state.volumes).filter(([name]) => !name.startsWith(EMPTY_DIR)));
   const traffic = trafficAt(cluster, options, atUs);
   const files = { ...state.files, [SAME_PODS]: '', [TRAFFIC]: JSON.stringify(traffic.filter(({ cpuMs }) => cpuMs !== undefined)) };
   // Requests are dear, so their senders begin only when the cluster has started. A load costs little, and an autoscaler needs it earlier.
@@ -78,7 +81,7 @@ export function lateStart(
   const pod = member && originalOf(censusAt(matchUs), member);
   const mentions = new Map([...early, ...inputs.slice(early.length).map(mentionsOf)]);
   return {
-    options: { ...options, calendarMs, resume: { ...state, timeUs: atUs, files, etcd: { ...state.etcd, keys } } },
+    options: { ...options, calendarMs, resume: { ...state, timeUs: atUs, files, volumes, etcd: { ...state.etcd, keys } } },
     inputs: [...senders, ...inputs],
     late: { mentions, pod, outline: outlineOf(cluster, subject.key, subject.window) },
   };

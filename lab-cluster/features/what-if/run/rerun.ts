@@ -10,7 +10,7 @@ import type { ChangedCluster } from './changed-cluster.ts';
 import { Counterparts, withWords } from './counterparts.ts';
 import { DRAIN_RETRY_US, evictionsFrom, isCordoned } from './drain.ts';
 import { ANSWER_US, type FirstRun, type Meaning } from './first-run.ts';
-import { Run, type Steps } from './run.ts';
+import { CopyRun, type Steps } from './copy-run.ts';
 
 /** A command that worked in the user's cluster, and not in this one. */
 export type Mismatch = { readonly atUs: Micros; readonly command: string } & ({ readonly missing: string } | { readonly refusal: string });
@@ -18,7 +18,7 @@ export type Mismatch = { readonly atUs: Micros; readonly command: string } & ({ 
 const CORDON_US = 50_000;
 const MAX_CONFLICTS = 3;
 
-export class Rerun extends Run {
+export class Rerun extends CopyRun {
   readonly counterparts = new Counterparts(this.census);
   readonly mismatches: Mismatch[] = [];
   /** Something else than the field makes it differ from the first run. */

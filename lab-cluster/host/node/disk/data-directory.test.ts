@@ -59,7 +59,7 @@ describe('the lock of a directory', () => {
     expect(() => holdDirectory(dir)).toThrow(`is held by process ${process.pid}`);
     const text = readFileSync(lock(), 'utf8');
     release();
-    // Locks of an earlier process with this number, in the format of this version and of the previous one.
+    // The lock of an earlier process with this number, and a damaged one.
     for (const stale of [text.replace(/\d+\n$/, '1\n'), `${process.pid}\n`]) {
       writeFileSync(lock(), stale);
       holdDirectory(dir)();
@@ -67,12 +67,12 @@ describe('the lock of a directory', () => {
     expect(readdirSync(dir)).toEqual([]);
   });
 
-  test('holds as long as its process runs', async () => {
+  test('holds as long as its process runs, even if that could not read its own start time', async () => {
     const other = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(other, 'spawn');
     // On Windows a holder keeps its lock open.
     const held = openSync(lock(), 'w');
-    writeFileSync(held, `${other.pid}\n`);
+    writeFileSync(held, `${other.pid} started:unknown\n`);
     expect(() => holdDirectory(dir)).toThrow(`is held by process ${other.pid}`);
     expect(isHeld(dir)).toBe(false);
     other.kill('SIGKILL');

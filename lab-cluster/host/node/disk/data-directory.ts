@@ -1,6 +1,6 @@
 // The files of a server's directory: its certificates, and other files that only the owner may read.
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createAuthority, createSigned, type KeyPair } from '../https/certificates.ts';
 import { flushDirectory, flushFile, flushInBackground } from './durable-files.ts';
@@ -107,4 +107,12 @@ export function writePrivate(file: string, content: string | Uint8Array, { flush
   if (flush) flushFile(draft);
   renameSync(draft, file);
   if (flush) flushDirectory(path.dirname(file));
+}
+
+/** Only the owner can read the copy. */
+export function copyPrivate(file: string, copy: string): void {
+  copyFileSync(file, copy);
+  chmodSync(copy, 0o600);
+  flushFile(copy);
+  flushDirectory(path.dirname(copy));
 }

@@ -9,6 +9,7 @@ import { makeFolder } from './make-folder.ts';
 
 const LOCK = 'holder.pid';
 const ATTEMPTS = 5;
+const UNKNOWN_START = 'unknown';
 const isWindows = process.platform === 'win32';
 /** libuv's flag UV_FS_O_EXLOCK. With it, Windows opens only a file that is not open elsewhere. */
 const EXCLUSIVE = 0x10000000;
@@ -43,9 +44,9 @@ export function isHeld(dir: string, holder = ''): boolean {
   return read(path.join(dir, LOCK)) === lockText(holder);
 }
 
-/** The content of the lock: `<pid> <start> <holder>`. Earlier versions wrote no start. */
+/** The content of the lock: `PID started:START HOLDER`. */
 export function lockText(holder: string): string {
-  return `${`${process.pid} started:${startOf(process.pid) ?? 'unknown'} ${holder}`.trimEnd()}\n`;
+  return `${`${process.pid} started:${startOf(process.pid) ?? UNKNOWN_START} ${holder}`.trimEnd()}\n`;
 }
 
 /** Creates the lock together with its text in one step. Returns the function that releases it, or undefined if there is already one. */
@@ -111,15 +112,13 @@ function read(file: string): string | undefined {
 
 /** The running process that holds a lock. Undefined if this process holds it for the same `holder`. */
 export function livingHolder(text: string, holder: string): number | undefined {
-  const [, number = '', , started, name = ''] = /^(\d+)( started:(\S+))?(?: (.*))?$/.exec(text.trim()) ?? [];
+  const [, number = '', started, name = ''] = /^(\d+) started:(\S+)(?: (.*))?$/.exec(text.trim()) ?? [];
   const pid = Number(number);
   if (pid === 0) return undefined;
   if (pid === process.pid && holder !== '' && name === holder) return undefined;
-  // This version always writes a start. Without it, the lock belongs to an earlier process with the same number.
-  if (pid === process.pid && started === undefined) return undefined;
   if (!isAlive(pid)) return undefined;
   const now = startOf(pid);
-  return started === undefined || now === undefined || started === now ? pid : undefined;
+  return started === UNKNOWN_START || now === undefined || started === now ? pid : undefined;
 }
 
 /** True if the process runs, also if it belongs to another user. */

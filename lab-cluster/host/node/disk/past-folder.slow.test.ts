@@ -129,15 +129,31 @@ test('keeps the history that another release wrote, if it replays to the same ha
   expect(await lab.names()).toEqual(['a', 'b']);
 });
 
-test('opens the stored state of those bookmarks of another release whose hash differs', async () => {
+test('repeats the history of those bookmarks of another release whose hash differs', async () => {
   const lab = await start(ofOtherRelease((json) => json.replace(/(?<="hash":")\w+/g, (hash) => (hash === first.hash ? hash : 'other'))));
-  await expect(lab.call('fork', { timeUs: first.afterAUs })).rejects.toThrow('“Before restart 1” has its last state');
+  const { state } = await lab.call('fork', { timeUs: first.afterAUs });
+  expect([state.past?.repeatedUntilUs, await lab.names()]).toEqual([first.afterAUs, ['a']]);
   expect((await lab.goTo('one')).note).toBeUndefined();
-  expect((await lab.goTo('Before fork 1')).note).toContain('kubelab 0.0.1 wrote it');
+  expect((await lab.goTo('Before fork 1')).note).toMatch(/kubelab 0.0.1 wrote it.*got the same objects/);
   expect(await lab.names()).toEqual(['a', 'b']);
   expect((await lab.goTo('Before restart 1')).note).toContain('kubelab 0.0.1 wrote it');
   expect(await lab.names()).toEqual(['a', 'c']);
   expect(((await lab.call('api', { method: 'GET', path: '/api/v1/nodes' })).body as ObjectList).items).toHaveLength(1);
+});
+
+test('keeps the repeated past of a session through a restart', async () => {
+  const dir = copyOf(original);
+  const before = await start(dir);
+  await before.goTo('Before fork 1');
+  const file = JSON.parse((await before.call('saveSessionFile', null)).text) as { options: object };
+  const text = JSON.stringify({ ...file, release: '0.0.1', options: { ...file.options, seed: 99 } });
+  expect(await before.call('openSessionFile', { text })).toMatchObject({ outcome: 'stored', missing: [] });
+  await before.call('unkeep', null);
+  const lab = await start(copyOf(dir));
+  expect(await lab.names()).toEqual(['a', 'b']);
+  const { state } = await lab.call('fork', { timeUs: first.afterAUs });
+  expect([state.past?.repeatedUntilUs, await lab.names()]).toEqual([first.afterAUs, ['a']]);
+  expect([(await lab.goTo('Repeated past')).note, await lab.names()]).toEqual([undefined, ['a', 'b']]);
 });
 
 test.each([
@@ -160,11 +176,11 @@ test.each([
     faults: [{ fault: 'restore-backup' }],
     bookmarks: [{ snapshot: { faults: [{ fault: 'stop-dns' }] } }],
   });
-  expect((await lab.goTo('no DNS')).note).toContain('Nothing else is missing');
+  expect((await lab.goTo('no DNS')).note).not.toMatch(/missing:/i);
   expect((await saved()).faults).toMatchObject([{ fault: 'stop-dns' }]);
   await lab.goTo('Before restart 1');
   expect(await lab.names()).toEqual([]);
-  await lab.call('fault', { action: 'repair', fault: '1' });
+  await lab.call('fault', { action: 'repair', fault: String((await lab.call('activeFaults', null))[0]?.id) });
   await lab.call('skip', { ms: 5_000 });
   expect(await lab.names()).toEqual(['a']);
 });
@@ -201,10 +217,10 @@ test('sets a damaged list aside, leaves a newer one as it is, and deletes the pa
   const lab = await start(damaged);
   expect(lab.kept).toMatchObject({ pastProblem: expect.stringContaining('past.damaged-1') as string });
   expect([await lab.marks(), existsSync(path.join(damaged, 'past.damaged-1', INDEX_FILE))]).toEqual([['Before restart 1'], true]);
-  writeFileSync(inPast(newer, INDEX_FILE), encodeLine('{"format":2}'));
+  writeFileSync(inPast(newer, INDEX_FILE), encodeLine('{"format":3}'));
   const { result, file, past } = openSavedFolder({ dir: newer, holder: 'test', afresh: true }, expect.unreachable);
   await file?.close();
-  expect([result, past]).toMatchObject([{ pastProblem: expect.stringContaining('format 2') as string }, undefined]);
+  expect([result, past]).toMatchObject([{ pastProblem: expect.stringContaining('format 3') as string }, undefined]);
   expect(readdirSync(inPast(newer))).toEqual(readdirSync(inPast(original)));
   const empty = await start(reset, { afresh: true });
   await empty.create('new');

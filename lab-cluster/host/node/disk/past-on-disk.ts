@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import type { PastStore } from '../../past/past-store.ts';
 import { withOpenFile } from './durable-files.ts';
 import { makeFolder } from './make-folder.ts';
-import { INDEX_FILE, OWN_FILE, readStoredState, readTimeline } from './past-files.ts';
+import { INDEX_FILE, OWN_FILE, readRecords, readStoredState, readTimeline } from './past-files.ts';
 import { encodeLine } from './state-format.ts';
 import { StateLog } from './state-log.ts';
 
@@ -44,12 +44,14 @@ export function pastOnDisk(dir: string, continuedFile: string | undefined, isHel
       await withOpenFile(pathOf(name), how === 'append' ? 'a' : 'w', (opened) => promisify(writeFile)(opened, bytes));
       return bytes.length;
     },
+    flush: (name) => withOpenFile(pathOf(name), 'a', (opened) => promisify(fdatasync)(opened)),
     async writeIndex(text) {
       if (!isHeld()) throw new Error('another process has taken over the directory');
       await replaceInBackground(pathOf(INDEX_FILE), encodeLine(text));
     },
     remove: (name) => rm(pathOf(name), { force: true }),
     readState: (name) => readStoredState(pathOf(name)),
+    readRecords: (name) => readRecords(pathOf(name)),
     readTimeline: (name) => readTimeline(pathOf(name)),
   };
 }

@@ -1,9 +1,9 @@
 // Opens the folder in which the editor keeps a cluster. It sets a damaged file aside, and leaves that of a newer release as it is.
-import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { KeepRequest, SavedFile, OpenSaved } from '../../saved-folder-types.ts';
 import type { NotedState } from '../../saved-notes.ts';
-import { STATE_FILE, writePrivate } from './data-directory.ts';
+import { copyPrivate, STATE_FILE } from './data-directory.ts';
 import { DirectoryHeld, holdDirectory, isHeld } from './directory-lock.ts';
 import { savedIn, readIndex, removeOwnFiles } from './past-files.ts';
 import { PastFolder, type PastFolderOptions } from '../../past/past-folder.ts';
@@ -41,8 +41,7 @@ export function openSavedFolder(request: KeepRequest, report: (message: string) 
 }
 
 function readSaved(file: string, { afresh = false }: KeepRequest): { readonly kept?: NotedState; readonly damagedFile?: string } {
-  const content = readFileSync(file);
-  const { saved, isWhole } = readIntactPart(file, content);
+  const { saved, isWhole } = readIntactPart(file);
   const kept = saved && savedIn(file, saved);
   const continued = kept !== undefined && !afresh;
   if (isWhole) {
@@ -51,7 +50,7 @@ function readSaved(file: string, { afresh = false }: KeepRequest): { readonly ke
   }
   const damagedFile = damagedName(file);
   // The file stays until the first save replaces it, so that a crash before that loses nothing.
-  if (continued) writePrivate(damagedFile, content);
+  if (continued) copyPrivate(file, damagedFile);
   else renameSync(file, damagedFile);
   return { damagedFile, ...(continued && { kept }) };
 }

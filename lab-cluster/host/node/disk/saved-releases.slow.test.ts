@@ -1,11 +1,11 @@
-// Tests that saved data has the format and the release that its cluster needs.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// Tests that saved data has the release that its cluster needs.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runSnapshotCommand } from '../../../command/etcd-snapshot.ts';
 import { ScriptRunner } from '../../../features/computer/script-runner.ts';
-import { createCluster, INSTALLED_RELEASE, type SavedState } from '../../../index.ts';
+import type { SavedState } from '../../../index.ts';
 import { bootedCluster } from '../../../testing/fixtures/boot.ts';
 import { readStateFile } from './read-state-file.ts';
 import { StateLog } from './state-log.ts';
@@ -13,25 +13,19 @@ import { StateLog } from './state-log.ts';
 const root = mkdtempSync(path.join(tmpdir(), 'kubelab-releases-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-test('a cluster of 1.34 gets the newer formats with its upgrade to 1.35, and keeps them', async () => {
+test('a cluster of 1.34 saves its upgrade to 1.35 in the same file, and continues as 1.35', async () => {
   const options = { preset: 'kubeadm', workers: 1, addons: true };
   const cluster = bootedCluster(options);
   const file = path.join(root, 'state');
-  const write = async (): Promise<StateLog> => {
-    const log = await StateLog.create(file, { seed: 1, nodes: 1 }, cluster.save() as SavedState);
-    log.close();
-    return log;
-  };
-  const before = await write();
-  expect(readFileSync(file, 'utf8')).toContain('"kubelab":2');
+  const log = await StateLog.create(file, { seed: 1, nodes: 1 }, cluster.save() as SavedState);
   const upgrade = `sleep 10; ssh control-plane 'sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update &&
     apt-get install -y --allow-change-held-packages kubeadm=1.35.6-1.1 && kubeadm upgrade apply -y v1.35.6'`;
   expect(new ScriptRunner(cluster, {}).run(upgrade, 900_000).output).toContain('[upgrade/kubeconfig] The kubeconfig files');
-  const resume = cluster.save() as SavedState;
-  expect([before.isContinuedBy(resume), (await write()).isContinuedBy(resume)]).toEqual([false, true]);
-  expect(readFileSync(file, 'utf8')).toContain('"kubelab":3');
-  expect(readStateFile(file)?.end?.namesRelease).toBe(true);
-  expect(createCluster({ ...options, resume }).save()?.files[INSTALLED_RELEASE]).toBe('{}');
+  await log.append(cluster.save(log.revision) as SavedState);
+  log.close();
+  const resume = readStateFile(file)?.state as SavedState;
+  const { output } = new ScriptRunner(bootedCluster({ ...options, resume }), {}).run('kubectl version');
+  expect(output).toContain('Server Version: v1.35.6');
 });
 
 test('a snapshot of 1.37 is restored as 1.37, with the etcdctl of its etcd', async () => {

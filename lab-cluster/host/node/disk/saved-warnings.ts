@@ -1,7 +1,7 @@
 // Says what differs when `kubelab serve` continues a saved cluster, and keeps a copy of a file with a damaged end.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { savedMemberCount } from '../../../index.ts';
-import { writePrivate } from './data-directory.ts';
+import { copyPrivate } from './data-directory.ts';
 import type { SavedCluster } from './state-lines.ts';
 
 /** `etcdMembers`: the value of the flag. */
@@ -26,7 +26,7 @@ function damageWarning(file: string, { number, offset, isUnfinished }: NonNullab
 function keepCopy(file: string): string {
   const copy = damagedName(file);
   try {
-    writePrivate(copy, readFileSync(file));
+    copyPrivate(file, copy);
     return `The file is kept as ${copy}`;
   } catch (error) {
     return `No copy of the file could be kept: ${error instanceof Error ? error.message : String(error)}`;

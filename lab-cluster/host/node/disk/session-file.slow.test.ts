@@ -15,7 +15,7 @@ import { RELEASE } from '../../../base/release.ts';
 import { samplePath } from '../../../testing/sessions/earlier-release.node.ts';
 import { expectMode } from '../../../testing/file-mode.ts';
 
-const FIXTURE = path.join(import.meta.dirname, '../../../testing/testdata/format-1.kubelab');
+const FIXTURE = path.join(import.meta.dirname, '../../../migrations/testdata/format-1.kubelab');
 const dir = mkdtempSync(path.join(tmpdir(), 'kubelab-session-'));
 let lab: TypedLab;
 let text = '';
@@ -74,12 +74,10 @@ describe('a session file', () => {
     expect(await replay(undefined, file)).toMatch(new RegExp(`^0 hash ${lab.cluster.traceHash}: `));
   });
 
-  test('of format 1 from an earlier release opens with its stored state, and says so', async () => {
+  test('of format 1 from an earlier release opens, and says that it does not replay exactly', async () => {
     const other = await TypedLab.start();
     const opened = await other.call('openSessionFile', { text: await readSessionFile(FIXTURE) });
-    expect(opened.text).toMatch(
-      /^The stored state of the session was opened without its history, because kubelab 0\.1\.0-format1 wrote it/,
-    );
+    expect(opened.text).toMatch(/^The session does not replay exactly, because kubelab 0\.1\.0-format1 wrote it/);
     const script =
       'sleep 20; kubectl rollout status deployment/web >/dev/null; kubectl get secret password -o jsonpath={.data.word} | base64 -d';
     expect(other.type(script)).toBe('example');
@@ -93,7 +91,7 @@ describe('a session file', () => {
   });
 
   test('of another release does not fail the command if its inputs lead elsewhere or do not run', async () => {
-    const stored = /^0 The stored state .* because kubelab 0\.1\.0 wrote it/;
+    const stored = /^0 The session does not replay exactly, because kubelab 0\.1\.0 wrote it.* its stored state/;
     expect(await replay(undefined, samplePath('other-history.kubelab'))).toMatch(stored);
     const broken = changed((session) => {
       session.release = '0.1.0';
@@ -102,11 +100,11 @@ describe('a session file', () => {
     expect(await replay(broken)).toMatch(stored);
   });
 
-  test('whose inputs lead elsewhere opens with its stored state, and fails the command', async () => {
+  test('whose inputs lead elsewhere opens, and fails the command', async () => {
     const lost = changed(({ recording }) => recording.inputs.pop());
-    expect(await replay(lost)).toMatch(/^1 hash .*\nerror: The stored state .* because its inputs lead to the hash \w+ instead of/);
+    expect(await replay(lost)).toMatch(/^1 hash .*\nerror: The session .* because its inputs lead to the hash \w+ instead of/);
     const broken = changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'api' }]));
-    expect(await replay(broken)).toMatch(/^1 error: The stored state .* because its inputs do not run/);
+    expect(await replay(broken)).toMatch(/^1 error: The session .* because its inputs do not run.* its stored state/);
   });
 
   test('of a cluster whose log is full has only the stored state', async () => {
@@ -115,7 +113,7 @@ describe('a session file', () => {
     const saved = await full.call('saveSessionFile', null);
     expect(saved.whyNoInputs).toBe('the log of inputs was full');
     expect(await replay(gzipSync(saved.text))).toMatch(
-      /^0 The stored state .* because the log of inputs was full.* It runs Kubernetes 1\.34\.$/,
+      /^0 The session opens without its history, because the log of inputs was full.* It runs Kubernetes 1\.34\.$/,
     );
   });
 
@@ -127,7 +125,7 @@ describe('a session file', () => {
     ['it is damaged: its checksum or compression is wrong', () => gzipSync(text).fill(7, 3000, 3001).fill(8, 3001, 3002)],
     ['it is damaged: its JSON is not valid', () => gzipSync(text.slice(0, 900))],
     ['it holds more than 256 MiB', () => Buffer.concat(Array.from({ length: 257 }).fill(gzipSync(Buffer.alloc(1 << 20))) as Buffer[])],
-    ['in format 4, and this release reads formats 1 to 3', () => changed((session) => (session.format = 4))],
+    ['in format 5, and this release reads formats 1 to 4', () => changed((session) => (session.format = 5))],
     ['it is damaged: state.etcd.keys[3] must be', () => changed(({ state }) => (state.etcd.keys[3] = { key: 'a' }))],
     ['it is damaged: recording.inputs[0] must be', () => changed(({ recording }) => (recording.inputs[0] = [1, 1, { type: 'action' }]))],
     ['its option workers must be a whole number from 1 to 5000', () => changed(({ options }) => (options.workers = 1e9))],

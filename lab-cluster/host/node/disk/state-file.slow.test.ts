@@ -15,7 +15,7 @@ import { needsUnix } from '../../../testing/skip.ts';
 import { StateFile } from './state-file.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
-const OLD_STATE = path.join(import.meta.dirname, '../../../testing/testdata/state-format-1.jsonl');
+const OLD_STATE = path.join(import.meta.dirname, '../../../migrations/testdata/state-format-1.jsonl');
 
 let folder = '';
 beforeAll(() => {
@@ -109,7 +109,7 @@ describe('a state file', () => {
   test('is rejected if it is no state file or a newer version wrote it, and an empty one has no cluster', () => {
     expect(() => namesIn('{"something":"else"}\n')).toThrow('does not hold the state of a kubelab cluster');
     expect(() => namesIn(encodeHead({ seed: 1, nodes: 1 }))).toThrow('the cluster in it is not whole');
-    const newer = content.split('\n')[0]?.replace('"kubelab":2', '"kubelab":4') ?? '';
+    const newer = content.split('\n')[0]?.replace('"kubelab":4', '"kubelab":5') ?? '';
     expect(() => namesIn(newer), 'without its checksum').toThrow('does not hold');
     for (const nothing of ['', '\0'.repeat(4096)]) expect(namesIn(nothing)).toEqual([]);
   });

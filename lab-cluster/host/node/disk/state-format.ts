@@ -1,8 +1,8 @@
-// The lines of a state file in format 2. Each line is a JSON array of a checksum and a record. The checksum is the first 16 hexadecimal
+// The lines of a state file in format 4. Each line is a JSON array of a checksum and a record. The checksum is the first 16 hexadecimal
 // digits of the SHA-256 of the record's text. The first record is the head. Batch 1 has the whole cluster, and later ones have the changes.
 import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import { INSTALLED_RELEASE, type RuntimeName, type SavedState } from '../../../index.ts';
+import type { RuntimeName, SavedState, VolumeChange } from '../../../index.ts';
 import type { SavedHistory, SavedKey } from '../../state-sum.ts';
 
 /** What a state file stores about its cluster. */
@@ -17,8 +17,13 @@ export interface StateHead {
 
 /** The record of the first line. */
 export interface HeadRecord extends StateHead {
-  /** Format 3 is format 2 with a release of Kubernetes among the texts, which an older kubelab would ignore. */
-  readonly kubelab: 2 | 3;
+  readonly kubelab: number;
+}
+
+/** Changed files of one volume. These records come first in their batch. */
+export interface VolumeRecord extends VolumeChange {
+  readonly type: 'volume';
+  readonly batch: number;
 }
 
 /**
@@ -40,23 +45,29 @@ export interface StateRecord {
   /** Absent if they have not changed since the previous batch. */
   readonly leases?: SavedState['etcd']['leases'];
   readonly files?: SavedState['files'];
+  readonly lostFiles?: SavedState['lostFiles'];
   /** If present, `keys` has the versions of the history. A reader that ignores this field takes the last version of each key. */
   readonly history?: Omit<SavedHistory, 'versions'>;
   /** A deleted key has `version` 0 and no value. */
   readonly keys: readonly SavedKey[];
 }
 
+export const FORMAT = 4;
 /** Limit for the length of a line. The key that exceeds it is still added. */
 const LINE_CHARACTERS = 1024 * 1024;
 const SUM_LENGTH = 16;
 const CONTENT_START = `["${' '.repeat(SUM_LENGTH)}",`.length;
 
-export function encodeHead({ seed, nodes, preset, runtime }: StateHead, files: SavedState['files'] = {}): Buffer {
+export function encodeHead({ seed, nodes, preset, runtime }: StateHead): Buffer {
   const choices = { ...(preset === undefined ? {} : { preset }), ...(runtime === undefined ? {} : { runtime }) };
-  return encodeLine(JSON.stringify({ kubelab: INSTALLED_RELEASE in files ? 3 : 2, seed, nodes, ...choices } satisfies HeadRecord));
+  return encodeLine(JSON.stringify({ kubelab: FORMAT, seed, nodes, ...choices } satisfies HeadRecord));
 }
 
-/** Encodes the lines of one batch. */
+export function encodeVolumeChange(batch: number, change: VolumeChange): Buffer {
+  return encodeLine(JSON.stringify({ type: 'volume', batch, ...change } satisfies VolumeRecord));
+}
+
+/** Encodes the lines that complete a batch. */
 export function* encodeBatch(about: Omit<StateRecord, 'type' | 'more' | 'keys'>, keys: readonly SavedKey[]): Generator<Buffer> {
   const start = JSON.stringify({ type: 'state', ...about }).slice(0, -1);
   let texts: string[] = [];

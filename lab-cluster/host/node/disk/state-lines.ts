@@ -1,4 +1,5 @@
-// Splits a state file into numbered lines, and names damaged ones. Both formats use this.
+// Splits a state file into numbered lines, and names damaged ones. All formats use this.
+import { closeSync, openSync, readSync } from 'node:fs';
 import type { SavedState } from '../../../index.ts';
 import type { StateHead } from './state-format.ts';
 
@@ -12,11 +13,10 @@ export interface SavedCluster extends StateHead {
 
 export interface LogEnd {
   readonly bytes: number;
-  /** The size of the head and the first batch. */
-  readonly firstBytes: number;
+  /** The size of the head and the first batch, less the `savedBytes` of that batch's volumes. */
+  readonly otherBytes: number;
   readonly batches: number;
-  /** Whether the head has the format for states that name their release. */
-  readonly namesRelease: boolean;
+  readonly volumes: SavedState['volumes'];
   readonly revision: number;
 }
 
@@ -27,17 +27,34 @@ export interface Line {
   readonly offset: number;
   /** The bytes of the line, without the newline. */
   readonly bytes: Buffer;
+  /** The file ends in this line, without a newline. */
+  readonly isUnfinished: boolean;
 }
 
 const NEWLINE = 0x0a;
+const READ_BYTES = 4 * 1024 * 1024;
 
-/** Returns all lines, including a last one without a newline. */
-export function* linesOf(content: Buffer): Generator<Line> {
-  for (let number = 1, offset = 0; offset < content.length; number++) {
-    const newline = content.indexOf(NEWLINE, offset);
-    const end = newline < 0 ? content.length : newline;
-    yield { number, offset, bytes: content.subarray(offset, end) };
-    offset = end + 1;
+/** Returns all lines, including a last one without a newline. It reads in parts, because Node cannot read 2 GiB at once. */
+export function* linesOfFile(file: string): Generator<Line, void> {
+  const handle = openSync(file, 'r');
+  try {
+    let [number, offset] = [1, 0];
+    let begun: Buffer[] = [];
+    for (;;) {
+      const buffer = Buffer.allocUnsafe(READ_BYTES);
+      let rest = buffer.subarray(0, readSync(handle, buffer));
+      if (rest.length === 0) break;
+      for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
+        const bytes = begun.length === 0 ? rest.subarray(0, end) : Buffer.concat([...begun, rest.subarray(0, end)]);
+        yield { number: number++, offset, bytes, isUnfinished: false };
+        offset += bytes.length + 1;
+        [begun, rest] = [[], rest.subarray(end + 1)];
+      }
+      if (rest.length > 0) begun.push(rest);
+    }
+    if (begun.length > 0) yield { number, offset, bytes: Buffer.concat(begun), isUnfinished: true };
+  } finally {
+    closeSync(handle);
   }
 }
 

@@ -3,12 +3,14 @@ import { closeSync, constants, fdatasync, fstatSync, openSync, rmSync, writeSync
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isDeepStrictEqual, promisify } from 'node:util';
-import { INSTALLED_RELEASE, type SavedState } from '../../../index.ts';
+import { savedBytes, type SavedState, volumeChanges } from '../../../index.ts';
 import { flushDirectory, renameOver } from './durable-files.ts';
-import { encodeBatch, encodeHead, type StateHead } from './state-format.ts';
+import { encodeBatch, encodeHead, encodeVolumeChange, type StateHead } from './state-format.ts';
 import type { LogEnd } from './state-lines.ts';
 
 const REWRITE_FROM_BYTES = 8 * 1024 * 1024;
+/** After such a line, the simulation gets a turn. */
+const LONG_LINE_BYTES = 256 * 1024;
 const flush = promisify(fdatasync);
 
 export class StateLog {
@@ -16,10 +18,12 @@ export class StateLog {
   #path: string;
   #isOpen = true;
   #bytes = 0;
-  #firstBytes = 0;
+  /** A new file would have about this many bytes besides the files of volumes. */
+  #otherBytes = 0;
   #batches = 0;
   #revision = 0;
-  #namesRelease = false;
+  /** As of the last batch. */
+  #volumes: SavedState['volumes'] = {};
   #generation: number | undefined;
   /** The leases and files in the last batch that had them, as JSON. */
   #leases = '';
@@ -31,7 +35,7 @@ export class StateLog {
     rmSync(file, { force: true });
     const log = new StateLog(file, 'wx');
     try {
-      log.#write(encodeHead(head, state.files));
+      log.#write(encodeHead(head));
       for (const line of log.#encode(state)) {
         log.#write(line);
         await nextTurn();
@@ -41,9 +45,8 @@ export class StateLog {
       log.close();
       throw error;
     }
-    log.#firstBytes = log.#bytes;
+    log.putOffRewrite();
     log.#revision = state.etcd.revision;
-    log.#namesRelease = INSTALLED_RELEASE in state.files;
     log.#generation = state.etcd.generation;
     return log;
   }
@@ -57,10 +60,10 @@ export class StateLog {
       return undefined;
     }
     log.#bytes = end.bytes;
-    log.#firstBytes = end.firstBytes;
+    log.#otherBytes = end.otherBytes;
     log.#batches = end.batches;
     log.#revision = end.revision;
-    log.#namesRelease = end.namesRelease;
+    log.#volumes = end.volumes;
     log.#generation = generation;
     return log;
   }
@@ -75,26 +78,29 @@ export class StateLog {
     return this.#revision;
   }
 
-  /** False if etcd was restored from a backup since this log began, or if an upgrade needs another format in the head. */
-  isContinuedBy({ etcd, files }: SavedState): boolean {
-    return etcd.generation === this.#generation && Object.hasOwn(files, INSTALLED_RELEASE) === this.#namesRelease;
+  /** False if etcd was restored from a backup since this log began. */
+  isContinuedBy({ etcd }: SavedState): boolean {
+    return etcd.generation === this.#generation;
   }
 
   /** True if most of the file is data that later changes have replaced. */
   get isOutgrown(): boolean {
-    return this.#bytes > Math.max(REWRITE_FROM_BYTES, 2 * this.#firstBytes);
+    return this.#bytes > Math.max(REWRITE_FROM_BYTES, 2 * (this.#otherBytes + savedBytes(this.#volumes)));
   }
 
   /** Postpones the rewrite until the file is twice as long as now. */
   putOffRewrite(): void {
-    this.#firstBytes = this.#bytes;
+    this.#otherBytes = this.#bytes - savedBytes(this.#volumes);
   }
 
   /**
    * Resolves when the changes are on disk. After an error, do not append any more, because the content of the file is uncertain.
    */
   async append(changes: SavedState): Promise<void> {
-    for (const line of this.#encode(changes)) this.#write(line);
+    for (const line of this.#encode(changes)) {
+      this.#write(line);
+      if (line.length > LONG_LINE_BYTES) await nextTurn();
+    }
     await flush(this.#file);
     if (fstatSync(this.#file).nlink === 0) throw new Error(`${this.#path} was deleted or replaced by another program`);
     this.#revision = changes.etcd.revision;
@@ -112,7 +118,7 @@ export class StateLog {
     this.#isOpen = false;
   }
 
-  *#encode({ timeUs, starts, files, etcd }: SavedState): Generator<Buffer> {
+  *#encode({ timeUs, starts, files, volumes, lostFiles, etcd }: SavedState): Generator<Buffer> {
     const { term, index, revision } = etcd;
     const leasesText = JSON.stringify(etcd.leases);
     // Pushed images make these texts too long to copy for each write.
@@ -121,14 +127,16 @@ export class StateLog {
     this.#leases = leasesText;
     this.#files = files;
     this.#batches++;
-    const about = { batch: this.#batches, term, index, revision, timeUs, starts, ...changed };
+    for (const change of volumeChanges(this.#volumes, volumes)) yield encodeVolumeChange(this.#batches, change);
+    this.#volumes = volumes;
+    const about = { batch: this.#batches, term, index, revision, timeUs, starts, ...changed, ...(lostFiles && { lostFiles }) };
     if (etcd.history === undefined) return yield* encodeBatch(about, etcd.keys);
     const { versions, ...history } = etcd.history;
     yield* encodeBatch({ ...about, history }, versions);
   }
 
   #write(bytes: Buffer): void {
-    for (let written = 0; written < bytes.length; ) written += writeSync(this.#file, bytes, written);
+    for (let written = 0; written < bytes.length;) written += writeSync(this.#file, bytes, written);
     this.#bytes += bytes.length;
   }
 }

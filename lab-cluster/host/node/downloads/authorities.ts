@@ -99,7 +99,7 @@ async function windowsCertificates(surroundings: Surroundings): Promise<readonly
 
 /** A blob is a row of properties. Each begins with three numbers: its kind, a reserved one, and the length of its value. */
 function certificateInBlob(blob: Buffer): Buffer | undefined {
-  for (let at = 0; at + PROPERTY_HEAD_BYTES <= blob.length; ) {
+  for (let at = 0; at + PROPERTY_HEAD_BYTES <= blob.length;) {
     const end = at + PROPERTY_HEAD_BYTES + blob.readUInt32LE(at + 8);
     if (blob.readUInt32LE(at) === WINDOWS_CERTIFICATE_PROPERTY) return blob.subarray(at + PROPERTY_HEAD_BYTES, end);
     at = end;

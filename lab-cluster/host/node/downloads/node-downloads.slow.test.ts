@@ -121,7 +121,7 @@ test('with the server gone, a session and a link replay to the same hash, and a 
   const { text } = await lab.call('saveSessionFile', null);
   expect(await other.call('openSessionFile', { text })).toMatchObject({ outcome: 'replayed', replay: { hash: traceHash } });
   const { fragment } = await lab.call('makeLink', { files: {}, commands: [`kubectl apply -f ${url}`] });
-  expect([await other.call('openLink', { address: fragment }), other.cluster.traceHash]).toEqual([{ type: 'exact' }, traceHash]);
+  expect([await other.call('openLink', { address: fragment }), other.cluster.traceHash]).toEqual([{ type: 'replayed' }, traceHash]);
   await lab.call('rewind', { timeUs: nowUs - 1_000_000 });
   const offline = await run(
     `kubectl get -o name -f ${url}; curl -sS ${url}; curl -sS ${url}2`,

@@ -1,4 +1,5 @@
 // Tests that only a URL in the header :authority is changed, however the bytes arrive.
+import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { AuthorityRepair } from './authority.ts';
 
@@ -10,9 +11,9 @@ const connection = (slashes: string): string =>
   frame(1, '\x44\x08http://a') +
   frame(1, `\x82\x01\x09https:${slashes}a`);
 
-test.each([1, 7, 1000])('in pieces of %i bytes', (size) => {
+test.each([1, 7, 1000])('in pieces of %i bytes', async (size) => {
   const repair = new AuthorityRepair();
   const bytes = Buffer.from(connection('//'), 'latin1');
   for (let at = 0; at < bytes.length; at += size) repair.write(bytes.subarray(at, at + size));
-  expect((repair.read() as Buffer).toString('latin1')).toBe(connection('--'));
+  expect((await buffer(repair.end())).toString('latin1')).toBe(connection('--'));
 });

@@ -95,7 +95,9 @@ export class EtcdPorts {
       for (const set of [this.#sockets, sockets]) set.add(socket);
       wasDown = false;
       check ??= setInterval(closeIfDown, CHECK_MEMBER_MS).unref();
-      const connection = Duplex.from({ readable: socket.pipe(new AuthorityRepair()), writable: socket });
+      // Node takes such a pair of streams, although its types list only those of the web.
+      const ends = { readable: socket.pipe(new AuthorityRepair()), writable: socket };
+      const connection = Duplex.from(ends as unknown as Duplex);
       for (const stream of [socket, connection]) stream.on('error', () => {});
       connection.on('close', () => socket.destroy());
       socket.on('close', () => {

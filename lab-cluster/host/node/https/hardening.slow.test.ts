@@ -315,7 +315,7 @@ describe('the directory of the server', () => {
     const other = `${lab.dir}/other`;
     holdDirectory(other)();
     // No process has this number.
-    writeFileSync(path.join(other, 'holder.pid'), '4194305\n');
+    writeFileSync(path.join(other, 'holder.pid'), '4194305 started:unknown\n');
     holdDirectory(other)();
     // A terminated thread does not release its lock. Only the same holder can take it over, no other part of this process.
     const abandoned = holdDirectory(other, 'window');

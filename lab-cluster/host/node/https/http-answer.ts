@@ -117,7 +117,7 @@ function sendInPieces(to: HttpResponse, content: readonly Buffer[]): void {
     while (next < content.length) {
       if (isGone(to)) return;
       const together: Buffer[] = [];
-      for (let left = PIECE_BYTES; left > 0 && next < content.length; ) {
+      for (let left = PIECE_BYTES; left > 0 && next < content.length;) {
         const piece = content[next] as Buffer;
         const part = piece.subarray(offset, offset + left);
         together.push(part);

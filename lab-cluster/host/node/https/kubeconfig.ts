@@ -9,10 +9,7 @@ interface Contents {
   readonly admin: KeyPair;
 }
 
-/**
- * The names of the three entries. The user is not `kubernetes-admin`, because kubeadm uses that name. The context has the name that
- * released versions gave it, because scripts pass it to `--context`.
- */
+/** The names of the three entries. The user is not `kubernetes-admin`, because kubeadm uses that name. */
 export function entryNames(cluster = 'kubelab'): { readonly cluster: string; readonly context: string; readonly user: string } {
   return { cluster, context: `kubernetes-admin@${cluster}`, user: `${cluster}-admin` };
 }

@@ -1,7 +1,8 @@
-// A known image runs a simulated program, which reads only some of the options, files and variables that the real one reads.
+// A known image runs a simulated program, which reads only some of the files and variables that the real one reads.
 import type { Container } from '../../../api/core/pod/spec/container.ts';
 import { metConditions } from '../../../components/node/images/conditions/met-conditions.ts';
 import type { ImageDefinition } from '../../../components/node/images/image-definition.ts';
+import { hasBuiltInProgram } from '../../../components/node/images/built-in-program.ts';
 import { type ContainerSettings, settingsOf } from '../container-settings.ts';
 import type { Assumption } from '../model-types.ts';
 import { defineRule } from '../rule.ts';
@@ -12,7 +13,7 @@ import { unreadDirectives } from './unread-directives.ts';
 import { uncheckedRedisFile, unreadFiles } from './unread-files.ts';
 import { runtimeNeeds, untestedNeeds } from './untested-needs.ts';
 import { settingsWithDockerfile } from '../dockerfile-settings.ts';
-import { isBuiltInProgram, ownOptions, unreadOptions } from './program-options.ts';
+import { ownOptions } from './program-options.ts';
 import { programAssumptions } from './wording/programs.ts';
 
 /** What the real program reads, and the simulated one does not. */
@@ -60,10 +61,8 @@ export const ignoredSettings = defineRule<Assumption>({
       const { container, path } = placed;
       const image = definitionOf(container, around);
       if (workload === undefined || image === undefined) continue;
-      // A proxy reports the options that it does not simulate when it starts.
-      const isProxy = image.onlyWith !== undefined && image.component === 'gateway-controller';
       const base = { name: 'ignored-setting', about: 'setting', object, path } as const;
-      const options = !isProxy && isBuiltInProgram(image, container) ? ownOptions(image, container) : undefined;
+      const options = hasBuiltInProgram(image) ? ownOptions(image, container) : undefined;
       if (options === undefined) {
         const demands = runtimeNeeds(container);
         if (demands.length > 0) yield { ...base, ...programAssumptions.untestedDemands({ image: container.image, demands }) };
@@ -73,7 +72,6 @@ export const ignoredSettings = defineRule<Assumption>({
       const settings = settingsOf(workload, placed, around);
       const files = [...unreadFiles(image, container, workload, gaps.files), ...uncheckedRedisFile(image, options, settings)];
       const unread = {
-        options: [...new Set(unreadOptions(options, image))],
         files,
         directives: [...new Set(unreadDirectives(image, options, settingsWithDockerfile(workload, placed, around)))],
         variables: [...new Set(unreadVariables(container, settings, gaps, image))],
@@ -88,7 +86,7 @@ export const ignoredSettings = defineRule<Assumption>({
 });
 
 /** Such a container shows its real failure, so nothing about it is assumed to work. */
-export function endsAtStart(...input: Parameters<typeof startFactsOf>): boolean {
+function endsAtStart(...input: Parameters<typeof startFactsOf>): boolean {
   const facts = startFactsOf(...input);
   return facts !== undefined && [...metConditions(input[0], facts)].some(({ effect, isCertain }) => effect === 'exit' && isCertain);
 }

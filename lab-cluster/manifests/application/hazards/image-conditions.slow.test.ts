@@ -114,6 +114,18 @@ test.each<[string, Parameters<typeof manifests>[1]?]>([
   expect(warnings(container, options)).toBe('');
 });
 
+test.each([
+  [
+    '[mysqld]\\ndefault_authentication_plugin = x',
+    ['volumeMounts[0].name: MySQL 8.4 has removed the option --default_authentication_plugin'],
+  ],
+  ['[mysqld]\\n# default_authentication_plugin = x', []],
+  ['[client]\\nskip-ssl', []],
+])('reads the options of the server in the file %s', (text, expected) => {
+  const lines = mistakeLines(manifests(`image: "mysql:8.4", ${ROOT}, ${conf('/etc/mysql/conf.d')}`, { files: `{own.cnf: "${text}"}` }));
+  expect(lines).toEqual(expected.map((part) => expect.stringContaining(part) as string));
+});
+
 test('a warning names the cause and the repair, but no value of an option', () => {
   expect(mistakeLines(manifests(`image: "mysql:8.4", ${ROOT}, args: [--default-authentication-plugin=secret]`))).toEqual([
     'image-start-fails Deployment/db spec.template.spec.containers[0].args[0]: MySQL 8.4 has removed the option --default-authentication-plugin, and this is version 8.4.7. Remove the option. Version 8.4 has --mysql-native-password=ON for old clients',

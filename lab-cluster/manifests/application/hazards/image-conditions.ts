@@ -4,6 +4,7 @@ import type { Path } from '../../../api/shared/schema/field-path.ts';
 import { harmful, safe } from '../../../base/text/repair-harm.ts';
 import type { MetCondition } from '../../../components/node/images/conditions/condition-types.ts';
 import { metConditions } from '../../../components/node/images/conditions/met-conditions.ts';
+import { optionsInFiles } from '../../../components/node/images/conditions/option-files.ts';
 import { holderOf, resolvePath } from '../../../components/node/images/conditions/start-paths.ts';
 import { isWithin } from '../../../components/node/images/configured-by.ts';
 import type { ImageDefinition, ProjectImage } from '../../../components/node/images/image-definition.ts';
@@ -104,10 +105,12 @@ export const imageConditions = defineRule<Finding>(
 );
 
 function failure(met: MetCondition, facts: ManifestFacts, placed: PlacedContainer): Hazard {
-  const { effect, isCertain } = met;
+  const { effect, isCertain, when } = met;
+  const isAboutDisk = when.dataHas.includes('lost+found') || (when.cannotWrite ?? when.notOwned) !== undefined;
   return {
     ...EFFECTS[effect],
     outcome: isCertain ? 'fails' : 'may-fail',
+    ...(!isCertain && isAboutDisk && facts.mounts.some(({ isClaim }) => isClaim) && { restsOnDisk: true }),
     path: [...placed.path, ...fieldOf(met, facts, placed)],
     ...causes.conditionMet({ met, placed }),
   };
@@ -135,6 +138,10 @@ function fieldOf({ when, found }: MetCondition, { mounts }: ManifestFacts, { con
     const at = option === undefined ? -1 : (container[list] ?? []).findIndex((word) => word.startsWith(option));
     if (at >= 0) return [list, at];
   }
+  const hasOption = (mount: ManifestFacts['mounts'][number]): boolean =>
+    optionsInFiles([mount], () => true).some((word) => option !== undefined && word.startsWith(option));
+  const withOption = mounts.find(hasOption);
+  if (withOption !== undefined) return ['volumeMounts', withOption.index, 'name'];
   if (when.entrypoint === 'replaced') return ['command'];
   if (when.dropped.length > 0) return ['securityContext', 'capabilities'];
   if (when.memoryBelow !== undefined) return ['resources', 'limits', 'memory'];

@@ -22,6 +22,7 @@ import { misreadSchedule } from './commands/misread-schedule.ts';
 import { missingProgram } from './commands/missing-program.ts';
 import { mistypedRegistry } from './commands/mistyped-registry.ts';
 import { needsShell } from './commands/needs-shell.ts';
+import { ownCode } from './commands/own-code.ts';
 import { shellArguments } from './commands/shell-arguments.ts';
 import { shortDeadline } from './commands/short-deadline.ts';
 import { unpullableImage } from './commands/unpullable-image.ts';
@@ -83,6 +84,7 @@ export const hazardRules: readonly Rule<Finding>[] = [
   commandInOneString,
   shellArguments,
   missingProgram,
+  ownCode,
   mountedProgram,
   misplacedMount,
   imageConditions,

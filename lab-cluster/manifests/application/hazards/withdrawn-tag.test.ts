@@ -11,7 +11,7 @@ test('a version tag below docker.io/bitnami gets its new name', () => {
   ]);
 });
 
-test.each(['bitnami/kafka', 'bitnamilegacy/kafka:3.7', 'ghcr.io/bitnami/kafka:3.7', 'bitnami/sealed-secrets-controller:0.32.2'])(
+test.each(['bitnami/kubectl', 'bitnamilegacy/kafka:3.7', 'ghcr.io/bitnami/kafka:3.7', 'bitnami/sealed-secrets-controller:0.32.2'])(
   '%s still exists',
   (image) => {
     expect(linesFor(image)).toEqual([]);

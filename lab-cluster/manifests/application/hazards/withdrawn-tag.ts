@@ -20,7 +20,7 @@ const causes = defineWording({
     const edits = [{ op: 'set', path: [...path, 'image'], value } as const];
     return {
       state: 'cannot pull its image',
-      because: `Bitnami moved its version tags, such as ${found.tag}, from docker.io/bitnami to docker.io/bitnamilegacy in 2025`,
+      because: `Bitnami moved ${found.tag === 'latest' ? 'this image' : `its version tags, such as ${found.tag},`} from docker.io/bitnami to docker.io/bitnamilegacy in 2025`,
       repair: { ...safe(`Write ${value}, which gets no updates, or choose another image`), edits },
     };
   },

@@ -33,6 +33,11 @@ test('in the cluster, a selector without pods is a mistake also without a near m
   expect(linkLines([service('shop')], cluster)).toEqual([`${NOTHING} the namespace default has no pods`]);
 });
 
+test('a Service whose workload is missing is not pointed to pods that have their own Service', () => {
+  const files = [selecting('app: backend', 'backend'), workload('shop'), service('shop')];
+  expect(brokenLines(files, cluster)).toEqual([`${NOTHING} no pod has the label app=backend`]);
+});
+
 test('the pods of another namespace are named', () => {
   expect(linkLines([service('one/shop'), workload('two/shop')])).toEqual([
     `${NOTHING} the pods with its labels are in the namespace two, and a Service reaches only its own namespace`,

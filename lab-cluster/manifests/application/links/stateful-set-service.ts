@@ -48,14 +48,15 @@ export const statefulSetService = defineRule<Link, StatefulSet>({
     if (isUnreadable(need.wants, around)) return [link];
     if (services.length === 0) {
       const isNamed = usesPodNames(workload, name, replicas, around);
-      // A single pod has no peers that call it by its name.
-      if (replicas < 2 && !isNamed) return [namedLink(need, 'optional', around)];
       const headless = around.index(headlessServices).get(from);
       const meant = headless?.metadata.name;
       // A port shows that clients connect to the pods.
-      if (meant !== undefined && (isNamed || around.scope === 'cluster' || headless?.spec.ports?.length)) {
+      const hasClients = replicas > 1 && Boolean(headless?.spec.ports?.length);
+      if (meant !== undefined && (isNamed || hasClients || around.scope === 'cluster')) {
         return [whileActive(brokenLink(need, { ...EFFECT, ...causes.otherService({ name, meant, need }) }))];
       }
+      // A single pod has no peers that call it by its name.
+      if (replicas < 2 && !isNamed) return [namedLink(need, 'optional', around)];
       // A similar name shows no mistake if that Service is for clients, and the pods do not call each other.
       if (around.scope === 'files' && !isNamed) return [namedLink(need, 'optional', around)];
       return [whileActive(link)];

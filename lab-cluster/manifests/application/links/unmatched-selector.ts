@@ -31,6 +31,12 @@ const causes = defineWording({
     because: `the namespace ${namespace} has no pods`,
     repair: safe('Apply the workload that the Service belongs to'),
   }),
+  noWorkload: ({ selector }: { selector: Labels }) => ({
+    because: differingLabels(selector, [], 'pod'),
+    repair: safe(
+      'Apply the workload that the Service belongs to. If it is running already, make spec.selector match the labels of its pods',
+    ),
+  }),
   labelsDiffer: (evidence: {
     selector: Readonly<Record<string, string>>;
     labels: Readonly<Record<string, string>>[];
@@ -90,6 +96,10 @@ export function unmatchedLink(need: Need, selector: Labels, effect: Pick<Finding
   const others = selectionOf(namespace, {}, around).samples.slice(0, MAX_SHOWN);
   const shown = near === undefined ? [...candidatesFor(from, selector, around), ...others] : [near.workload];
   if (shown.length === 0) return broken(causes.noPods({ namespace }));
+  const isServed = ({ object }: Workload): boolean => around.index(servedWorkloads).has(around.topOwner(object));
+  // The selector is not to blame if nothing resembles it, and all pods have their Services.
+  const isAlone = from.kind === 'Service' && near === undefined && candidatesFor(from, selector, around).length === 0;
+  if (isAlone && others.every(isServed)) return broken(causes.noWorkload({ selector }));
   const labels = shown.map((workload) => workload.labels);
   const meant = near?.workload ?? candidatesFor(from, selector, around).find(({ object }) => !around.index(servedWorkloads).has(object));
   return broken({ ...causes.labelsDiffer({ selector, labels, near, path, need, meant }), other: meant?.object });

@@ -23,11 +23,15 @@ export function correctedNeeds(found: readonly Need[], corrections: ProjectConfi
       };
       needs = kind === 'Namespace' ? [added, ...needs] : [...needs, added];
     }
-    needs = needs.flatMap((need) =>
-      !isMeant(need) ? need : value === false ? [] : { ...(value === true ? need : withData(need, value)), doubt: undefined },
-    );
+    if (value === false) needs = needs.filter((need) => !isMeant(need));
+    else needs = needs.map((need) => (isMeant(need) ? confirmed(need, value) : need));
   }
   return needs;
+}
+
+function confirmed(need: Need, value: true | Readonly<Record<string, string>>): Need {
+  if (value === true) return { ...need, doubt: undefined, confirmed: { keys: [] } };
+  return { ...withData(need, value), doubt: undefined, confirmed: { keys: Object.keys(value) } };
 }
 
 function withData(need: Need, data: Readonly<Record<string, string>>): Need {

@@ -1,10 +1,11 @@
 // Reads .kubelab/config.yaml, which corrects the guesses about a project. docs/reference/projects.md describes it.
 import { nearestName } from '../../../api/shared/names/nearest-name.ts';
-import { chosenRelease, gateMistake, VERSION_WORDS, versionIn } from '../../../api/shared/releases/choice.ts';
+import { VERSION_WORDS, versionIn } from '../../../api/shared/releases/choice.ts';
 import { isMap, type JsonMap } from '../../../clients/kubectl/values.ts';
 import { parseYaml, readDocument } from '../../../clients/kubectl/yaml-documents.ts';
 import { startOfLine } from '../../../clients/kubectl/yaml-text.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
+import { migrateIgnoredCauses } from '../../../migrations/retired-causes.ts';
 import { lineAround } from '../../sources/places.ts';
 import { projectFiles } from '../../sources/project-files.ts';
 import { type FieldPath, placeOf, type Range } from '../../validation/field-ranges.ts';
@@ -13,6 +14,7 @@ import { pathInside } from '../files/patterns.ts';
 import { CONFIG_FILE } from '../project-root.ts';
 import { CONFIG_SCHEMA, type ConfigSchema } from './config-schema.ts';
 import type { ProjectConfig } from './config-types.ts';
+import { configuredGateMistake } from './release-choice.ts';
 
 interface ReadConfig {
   /** Empty if the file has a problem. */
@@ -43,9 +45,10 @@ export function readConfig(root: string, all: SourceFiles): ReadConfig {
   const rejected: (readonly [FieldPath, string])[] = [];
   const value = checked(read.value ?? {}, CONFIG_SCHEMA, [], { root, files, reject: (...entry) => void rejected.push(entry) });
   const config: ProjectConfig = { ...EMPTY, ...(value as JsonMap) };
-  const mistake = rejected.length === 0 ? gateMistake(chosenRelease(config)) : undefined;
+  const mistake = rejected.length === 0 ? configuredGateMistake(config) : undefined;
   if (mistake !== undefined) rejected.push([['featureGates'], mistake]);
-  if (rejected.length === 0) return { config, problems: [] };
+  if (rejected.length === 0)
+    return { config: config.flags ? { ...config, flags: migrateIgnoredCauses(config.flags) } : config, problems: [] };
   const tree = parseYaml(text);
   const problems = rejected.map(([path, rule]) => {
     const { key, value: range = { start: 0, end: 0 } } = placeOf(tree, path);

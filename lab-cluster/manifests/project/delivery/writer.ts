@@ -75,7 +75,6 @@ export class Writer {
     if (write === 'patch') {
       const { earlier } = writing;
       const { type, patch } = loadHelm().patchOf(target, (earlier ?? manifest) as JsonMap, live, {
-        pairsFromEnd: true,
         mergesCustomKinds: earlier === undefined,
       });
       return Object.keys(patch).length === 0 ? { after: live } : send('PATCH', type, patch);
@@ -118,7 +117,7 @@ export class Writer {
 
   /** False if the time is up. */
   until(limitMs: number, isDone: () => boolean): boolean {
-    for (let waitedMs = 0; !isDone(); ) {
+    for (let waitedMs = 0; !isDone();) {
       if (waitedMs >= limitMs) return false;
       const ms = Math.min(Math.max(waitedMs, MIN_POLL_MS), MAX_POLL_MS);
       this.clock.runUntil(this.clock.nowUs + ms * 1000);
@@ -141,7 +140,7 @@ export class Writer {
   }
 
   #applyOnClient(target: ApplyTarget, live: KubeObject | undefined, query: Readonly<Record<string, string>>): Written {
-    const steps = applyObject({ ...target, pairsFromEnd: true }, query);
+    const steps = applyObject(target, query);
     // Its first request reads the object, which the caller has done.
     steps.next();
     let step = steps.next({ code: live === undefined ? 404 : 200, body: live } as ApiResponse);

@@ -15,6 +15,7 @@ const UNREAD =
 /** These may have passwords or keys, which must not get into saved sessions. */
 const PRIVATE =
   /(?:\/\.env[^/]*|\.(?:env|pem|key|p12|pfx|jks|npmrc|netrc|pypirc|tfvars|tfstate)|\/id_(?:rsa|ecdsa|ed25519)|(?:secrets?|credentials|kubeconfig|service-?account\w*)(?:\.(?:json|ya?ml|txt))?)$/i;
+const SETTINGS = /\.(?:conf|template|sh)$/;
 /** Configuration, start scripts, and the files in which programs usually name their port. */
 const IMPORTANT =
   /\.(?:conf|template|sh)$|\/(?:main|server|app|index|www|run|program|config|settings|package|application[\w-]*|appsettings)(?:\.\w+)?$/i;
@@ -50,6 +51,13 @@ export function contextFiles(dockerfile: string, context: string, repository: Re
   }
   const all = new Set(copies.flat().map((path) => path.slice(context.length)));
   return { contents, unread: [...all].filter((path) => !contents.has(path)) };
+}
+
+/** The Dockerfile, and the configuration files and start scripts that it copies. */
+export function settingFiles(dockerfile: string, context: string, repository: Repository): readonly string[] {
+  const sources = outlineOf(repository.text(dockerfile)).sources.slice(0, MAX_SOURCES);
+  const copied = sources.flatMap((source) => copiedFiles(source, context, repository));
+  return [dockerfile, ...copied.filter((path) => SETTINGS.test(path)).slice(0, MAX_FILES_OF_SOURCE)];
 }
 
 /** Simplified: a wildcard or a variable matches every rest of a path. The builder matches exactly. */

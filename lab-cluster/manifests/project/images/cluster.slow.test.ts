@@ -28,7 +28,7 @@ const PODS = [
   ['script', 'image: api, command: [sh, -c, "cd /src && npm run worker"]', /^true .*only assumed/],
   ['named', 'image: api, securityContext: {runAsNonRoot: true}', /^false .*non-numeric user \(node\)/],
   ['owner', 'image: api, command: [sh, -c, "mkdir /opt/cache && /worker"]', /^false .*may work with the real image/],
-  ['doubtful', `image: unclear, ${probe(81)}`, /^true .*only assumed.*may come from other\/Dockerfile/s],
+  ['doubtful', `image: unclear, ports: [{containerPort: 81}], ${probe(81)}`, /^true .*only assumed.*may come from other\/Dockerfile/s],
   ['crlf', 'image: crlf', /^false .*Windows line endings/],
 ] as const;
 const MANIFESTS = PODS.map(([name, fields]) => podManifest(name, fields)).join('');

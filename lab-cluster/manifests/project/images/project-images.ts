@@ -8,10 +8,12 @@ import type { ContextFiles } from '../../../clients/docker/project/project-order
 import { loadProjectBuilder } from '../../../clients/docker/load-project-builder.ts';
 import type { SourceFiles } from '../../../clients/rendering/rendering.ts';
 import { relativePath } from '../../sources/places.ts';
-import type { ImageMatch } from '../project-types.ts';
-import { contextFiles } from './build-context.ts';
+import type { ProjectImages } from '../project-types.ts';
+import { contextFiles, settingFiles } from './build-context.ts';
+import { composedService } from './composed-service.ts';
 import { type ImageCorrections, type Match, matchImages } from './match-images.ts';
 import { Repository } from './repository.ts';
+import { sourceGaps } from './source-gaps.ts';
 import { usedImages } from './used-images.ts';
 
 export interface ImageRequest {
@@ -21,12 +23,6 @@ export interface ImageRequest {
   readonly paths: readonly string[];
   readonly objects: readonly KubeObject[];
   readonly corrections?: ImageCorrections | undefined;
-}
-
-export interface ProjectImages {
-  readonly matches: readonly ImageMatch[];
-  /** One for each match, for a catalogue or a cluster. The first call builds them. */
-  readonly definitions: () => readonly ImageDefinition[];
 }
 
 /** Further images stay assumed. */
@@ -46,24 +42,32 @@ export function projectImages({ root, files, paths, objects, corrections = {} }:
       ...(isDoubtful && { isDoubtful }),
       ...(isExact === true && { isExact }),
     })),
+    settingFiles: ({ dockerfile, context }) => settingFiles(dockerfile, context, repository),
     definitions: () =>
       (definitions ??= found.map((match, index) => definitionOf(index < MAX_BUILDS ? match : { ...match, isDoubtful: true }, repository))),
   };
 }
 
 function definitionOf(match: Match, repository: Repository): ImageDefinition {
-  const { used, dockerfile, context, target, args = {}, isDoubtful, isExact } = match;
+  const { used, dockerfile, context, target, args = {}, through, isDoubtful, isExact } = match;
   const files = isDoubtful ? undefined : contextFiles(dockerfile, context, repository);
   const shown = (path: string): string => printable(relativePath(repository.root, path));
   const utf16Files = files === undefined ? [] : filesInUtf16(match, files, repository).map(shown);
-  const origin = { name: used.reference.full, dockerfile: shown(dockerfile), ...(utf16Files.length > 0 && { utf16Files }) };
+  const origin = {
+    name: used.reference.full,
+    dockerfile: shown(dockerfile),
+    ...(utf16Files.length > 0 && { utf16Files }),
+  };
   const unbuilt: ImageDefinition = {
     ...unlistedImage(used.reference.repository),
     project: { ...origin, runs: 'unbuilt', command: [], ports: [], otherPorts: [], hasFixedPorts: false },
   };
   if (files === undefined) return unbuilt;
+  const built = { image: used.image, contents: files.contents };
+  const composed = through === undefined ? undefined : composedService(shown(through), repository.text(through), built);
+  const gaps = sourceGaps(used, files, repository.text(dockerfile));
   const order = {
-    origin: isExact === true ? origin : { ...origin, isNameGuessed: true as const },
+    origin: { ...origin, ...(isExact !== true && { isNameGuessed: true as const }), ...(composed && { composed }), ...(gaps && { gaps }) },
     repository: used.reference.repository,
     text: repository.text(dockerfile),
     ignoreText: repository.text(`${dockerfile}.dockerignore`) || repository.text(`${context}/.dockerignore`),

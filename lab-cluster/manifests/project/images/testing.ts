@@ -3,7 +3,8 @@ import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
 import type { ImageCorrections } from './match-images.ts';
-import { type ProjectImages, projectImages } from './project-images.ts';
+import type { ProjectImages } from '../project-types.ts';
+import { projectImages } from './project-images.ts';
 import { Repository } from './repository.ts';
 
 /** By their paths in /shop. */

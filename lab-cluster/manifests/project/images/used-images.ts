@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../api/shared/object/object.ts';
 import { valueAt } from '../../../api/shared/schema/field-path.ts';
 import { type ImageReference, parseImageReference } from '../../../components/node/images/image-reference.ts';
+import { scriptOf } from '../../../components/node/images/script-of.ts';
 import { grouped } from '../../application/surroundings.ts';
 import { POD_PATHS } from '../../application/workload.ts';
 import type { ImageUse } from '../../../clients/docker/project/project-order.ts';
@@ -15,6 +16,8 @@ export interface UsedImage extends ImageUse {
   readonly users: readonly string[];
   readonly ports: readonly number[];
   readonly isNeverPulled: boolean;
+  /** The files that the containers' commands give to Python or Node.js. */
+  readonly scripts: readonly string[];
 }
 
 interface Use {
@@ -33,6 +36,7 @@ export function usedImages(objects: readonly KubeObject[]): readonly UsedImage[]
       users: [...new Set(uses.flatMap(({ names }) => names))],
       ports: all('ports').map((port) => Number(looseMap(port)['containerPort'])),
       isNeverPulled: all('imagePullPolicy').includes('Never'),
+      scripts: uses.flatMap((use) => scriptOf(commandOf(use.container)) ?? []),
       hasOwnCommand: all('command', 'args').length > 0,
       hasHiddenSettings:
         all('envFrom', 'volumeMounts').length > 0 ||
@@ -40,6 +44,10 @@ export function usedImages(objects: readonly KubeObject[]): readonly UsedImage[]
       probedPaths: all('startupProbe', 'readinessProbe', 'livenessProbe').map((probe) => looseText(valueAt(probe, ['httpGet', 'path']))),
     }));
   });
+}
+
+function commandOf(container: LooseMap): readonly string[] {
+  return [...looseList(container['command']), ...looseList(container['args'])].map(looseText);
 }
 
 /** Custom kinds, such as Argo's Rollout, have their pods where a Deployment has them. */

@@ -16,6 +16,8 @@ export interface Need extends ObjectName {
   readonly madeFrom?: ObjectName | undefined;
   /** The name is probably wrong, because the files are complete and have only these Services in its namespace. */
   readonly doubt?: { readonly services: readonly string[] } | undefined;
+  /** The config says that the cluster has it. It may also name some of its keys. */
+  readonly confirmed?: { readonly keys: readonly string[] };
   readonly standIn: StandIn;
 }
 
@@ -31,6 +33,8 @@ export interface StandIn {
   readonly behaviour?: string;
   /** A program may fail on its content. */
   readonly isInvented?: boolean;
+  /** In a trial, it takes the place of the cluster's own StorageClass. */
+  readonly isKinder?: true;
   readonly manifests?: readonly StandInManifest[];
   readonly addOn?: IngressController['name'] | 'gatewayKinds' | 'gatewayController';
   readonly label?: readonly [key: string, value: string];

@@ -50,12 +50,17 @@ export function madeUpIn(release: Release, context: Context): MadeUpValues {
 
 /** A clause that says what kubelab lacks, and the advice on how to give it. */
 export function requestFor({ type, name }: MadeUpValue): { readonly lack: string; readonly advice: string } {
-  const variable = /^[^\w.]*_*([A-Za-z]\w*?)_*\W*$/.exec(name)?.[1] ?? 'it';
+  const variable = variableOf(name) ?? 'it';
   return {
     placeholder: { lack: `kubelab had to make up a value for ${name}`, advice: `Set ${variable} under \`variables\` in ${CONFIG_FILE}` },
     value: { lack: `kubelab had to make up the chart's value ${name}`, advice: `Give it with --set ${name}=VALUE, or with --values` },
     namespace: { lack: 'kubelab had to assume that the release is in the namespace default', advice: 'Name its namespace with -n' },
   }[type];
+}
+
+/** The key under `variables` that fills a placeholder. Undefined for one that the report names by its field, such as `data.password`. */
+export function variableOf(placeholder: string): string | undefined {
+  return placeholder.startsWith('data.') ? undefined : placeholder.replace(/^(?:\W|__)+|(?:\W|__)+$/g, '');
 }
 
 class MadeUpValues {
@@ -99,6 +104,11 @@ class MadeUpValues {
   /** The value that is part of this object's name. */
   inNameOf(object: ObjectName): MadeUpValue | undefined {
     return this.#uses.find(({ manifest, path }) => path.join() === 'metadata,name' && this.#release.isManifestOf(manifest, object))?.value;
+  }
+
+  /** The value that is part of this field. */
+  inField(object: ObjectName, field: Path): MadeUpValue | undefined {
+    return this.#uses.find(({ manifest, path }) => deepEqual(path, field) && this.#release.isManifestOf(manifest, object))?.value;
   }
 
   get #uses(): readonly Use[] {

@@ -1,7 +1,7 @@
 // Tests the sentences on every rule that the API server's cases cover, and on valid manifests with random damage.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isBelow } from '../../../api/shared/schema/field-path.ts';
 import { parse, stringify } from 'yaml';
@@ -76,32 +76,33 @@ function damage(kind: Typed, object: unknown, path: FieldPath, misspells: boolea
   else owner[key] = /^(?:integer|boolean)$/.test(scalarTypeAt(kind, path)) && typeof value !== 'object' ? JSON.stringify(value) : [value];
 }
 
-test('gives k plain messages for k independent mistakes, in every kind', () => {
+test('gives k plain messages for k independent mistakes, in every kind', async () => {
   const choices = fc.array(fc.tuple(fc.nat(), fc.boolean()), { minLength: 1, maxLength: 4 });
-  const faults = [...new Set(valid.map(([{ kind }]) => kind))].flatMap((name, seed) => {
+  const samples = [...new Set(valid.map(([{ kind }]) => kind))].map((name, seed) => {
     const examples = fc.constantFrom(...valid.filter(([{ kind }]) => kind === name));
-    return fc.sample(fc.tuple(examples, choices), { seed, numRuns: 10 }).flatMap(([[kind, original], picks]) => {
-      const object = structuredClone(original);
-      const paths = pathsIn(object).filter((path) => !/^(?:apiVersion|kind|status)$/.test(String(path[0])) && path.join() !== 'metadata');
-      const damaged: FieldPath[] = [];
-      for (const [index, misspells] of picks) {
-        const path = paths[index % paths.length] ?? [];
-        const alone = structuredClone(original);
-        damage(kind, alone, path, misspells);
-        if (damaged.some((other) => isBelow(path, other) || isBelow(other, path)) || !checkManifest(alone, catalogWith(kind)).some(isError))
-          continue;
-        damage(kind, object, path, misspells);
-        damaged.push(path);
-      }
-      const errors = errorsIn(textOf(object), kind);
-      const isRight = errors.length === damaged.length && errors.every(({ explanation, code }) => isPlain(explanation, code));
-      return isRight ? [] : [`${JSON.stringify(object)} ${damaged.join(' ')}: ${errors.map(({ explanation }) => explanation).join(' | ')}`];
-    });
+    return fc.sample(fc.tuple(examples, choices), { seed, numRuns: 10 });
+  });
+  const faults = (await Promise.all(samples)).flat().flatMap(([[kind, original], picks]) => {
+    const object = structuredClone(original);
+    const paths = pathsIn(object).filter((path) => !/^(?:apiVersion|kind|status)$/.test(String(path[0])) && path.join() !== 'metadata');
+    const damaged: FieldPath[] = [];
+    for (const [index, misspells] of picks) {
+      const path = paths[index % paths.length] ?? [];
+      const alone = structuredClone(original);
+      damage(kind, alone, path, misspells);
+      if (damaged.some((other) => isBelow(path, other) || isBelow(other, path)) || !checkManifest(alone, catalogWith(kind)).some(isError))
+        continue;
+      damage(kind, object, path, misspells);
+      damaged.push(path);
+    }
+    const errors = errorsIn(textOf(object), kind);
+    const isRight = errors.length === damaged.length && errors.every(({ explanation, code }) => isPlain(explanation, code));
+    return isRight ? [] : [`${JSON.stringify(object)} ${damaged.join(' ')}: ${errors.map(({ explanation }) => explanation).join(' | ')}`];
   });
   expect(faults).toEqual([]);
 });
 
-test('gives one message for one line with wrong indentation or punctuation', () => {
+test('gives one message for one line with wrong indentation or punctuation', async () => {
   const slips: readonly (readonly [RegExp, string])[] = [
     [/^/, ' '],
     [/^/, '  '],
@@ -113,11 +114,8 @@ test('gives one message for one line with wrong indentation or punctuation', () 
     [/- /, '-'],
     [/- /, '  '],
   ];
-  const picks = fc.sample(fc.tuple(fc.constantFrom(...snippets), fc.nat(), fc.constantFrom(...slips)), {
-    seed: 1,
-    numRuns: 600,
-    unbiased: true,
-  });
+  const choices = fc.noBias(fc.tuple(fc.constantFrom(...snippets), fc.nat(), fc.constantFrom(...slips)));
+  const picks = await fc.sample(choices, { seed: 1, numRuns: 600 });
   const faults = picks.flatMap(([object, index, [pattern, replacement]]) => {
     const lines = textOf(object).split('\n');
     const at = index % (lines.length - 1);

@@ -14,7 +14,7 @@ import type { Build } from './kustomization-build.ts';
 import { Kustomizations } from './kustomizations.ts';
 import { mistakesInWritten } from './kustomized-mistake.ts';
 import { hasServiceAndWorkload, isCollection } from './loose-files.ts';
-import { mistakeProblems } from './mistake-problem.ts';
+import { inAnyCluster, mistakeProblems } from './mistake-problem.ts';
 import { switchesIn } from './switches.ts';
 import type { Content, ManifestFile, PlacedDocument, WrittenObject } from './written-document.ts';
 
@@ -99,7 +99,8 @@ export class FileWarnings {
     const problemsOf = (written: WrittenObject): readonly Problem[] => {
       try {
         const { mistakes: all, bugs } = mistakesOf(written);
-        const mistakes = all.filter(({ name }) => !isIgnored(name, written.object.metadata.name, this.#options.ignored));
+        const wanted = all.filter(({ name }) => !isIgnored(name, written.object.metadata.name, this.#options.ignored));
+        const mistakes = this.#options.cluster === undefined ? wanted.map(inAnyCluster) : wanted;
         return [...bugs.slice(0, 1).map(noteOf), ...mistakeProblems(document, written, mistakes, this.#options.purpose, budget)];
       } catch (error) {
         // A bug must not hide the errors of the files, or the warnings about other objects.

@@ -14,6 +14,12 @@ const OUTCOMES: Readonly<Record<Outcome, string>> = { fails: 'Will fail', 'may-f
 /** The last warnings of each object by their content. A keystroke in another document seldom changes them. */
 const known = new WeakMap<WrittenObject, ReadonlyMap<string, Problem>>();
 
+/** Without the objects of a cluster, only what fails in every cluster is certain. */
+export function inAnyCluster(mistake: Mistake): Mistake {
+  const dependsOnCluster = mistake.restsOnAbsence === true || mistake.isOfCluster === true;
+  return mistake.outcome === 'fails' && dependsOnCluster ? { ...mistake, outcome: 'may-fail' } : mistake;
+}
+
 /** `budget` is how much text the quick fixes of the document may still parse. Warnings beyond it get no fix. */
 export function mistakeProblems(
   document: WrittenDocument,

@@ -5,8 +5,7 @@ export type StorageStage = 'claim' | 'class' | 'schedule' | 'provision' | 'bind'
 
 /** `missing`: the claim names a class that does not exist. `manual`: the class creates no volumes. */
 export type ClaimClass =
-  | { readonly type: 'none' }
-  | { readonly type: 'missing' | 'manual' | 'dynamic'; readonly name: string; readonly waitsForPod: boolean };
+  { readonly type: 'none' } | { readonly type: 'missing' | 'manual' | 'dynamic'; readonly name: string; readonly waitsForPod: boolean };
 
 export interface ClaimVolume {
   readonly name: string;

@@ -3,18 +3,7 @@ import { type Area, areaAt } from '../../architecture/area.ts';
 import { stackedBands } from '../kit/shapes.ts';
 
 type Inside =
-  | 'frame'
-  | 'head'
-  | 'kubelet'
-  | 'adapter'
-  | 'runtime'
-  | 'proxy'
-  | 'plugin'
-  | 'handler'
-  | 'pods'
-  | 'kernel'
-  | 'rules'
-  | 'bridge';
+  'frame' | 'head' | 'kubelet' | 'adapter' | 'runtime' | 'proxy' | 'plugin' | 'handler' | 'pods' | 'kernel' | 'rules' | 'bridge';
 
 export interface NodeLayout extends Readonly<Record<Inside, Area>> {
   readonly api: Area | undefined;

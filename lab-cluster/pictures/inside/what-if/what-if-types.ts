@@ -46,7 +46,7 @@ export interface ShownProblem {
 export interface RunComparison extends ComparisonWords {
   /** `replay`: a past incident runs again. `edit`: the present cluster gets an edit. */
   readonly kind: 'replay' | 'edit';
-  /** `passed`: the changed run ends healthy, and nothing got worse. */
+  /** `passed`: the changed run ends healthy, nothing got worse, and no question is open. */
   readonly result: 'passed' | 'failed' | 'not-judged';
   /** Of the changed run. */
   readonly ending: 'healthy' | 'assumed' | 'failing' | 'unknown';
@@ -57,6 +57,8 @@ export interface RunComparison extends ComparisonWords {
   readonly worse: readonly string[];
   /** What still fails in the changed run, or has not been tested. */
   readonly problems: readonly ShownProblem[];
+  /** Why a healthy end doesn't prove the edit, as sentences. */
+  readonly questions: readonly string[];
   readonly fields: readonly EditedField[];
   /** The name of the first field. The runs have its values. */
   readonly field: string;

@@ -15,7 +15,7 @@ export function pack(blocks: readonly Block[], width: number, gap: Point): Block
   const widest = widths.reduce((a, b) => Math.max(a, b), width);
   const waiting = blocks.toReversed();
   const placed: Placed[] = [];
-  for (let top = 0; waiting.length > 0; ) {
+  for (let top = 0; waiting.length > 0;) {
     const row = takeRow(waiting, top, widest, gap);
     const filled = [...row, ...fill(waiting, row, widest, gap)];
     placed.push(...filled);

@@ -122,7 +122,7 @@ class Sections {
   /** Undefined if cards enclose an end. */
   #inLegs(job: PortedJob, beginning: readonly Point[]): readonly Point[] | undefined {
     const points = [...beginning];
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       const reached = points.at(-1);
       const exits = reached === undefined ? job.exits : [portAt(reached)];
       const [from, goal] = [exits[0]?.outside, job.entries[0]?.outside];

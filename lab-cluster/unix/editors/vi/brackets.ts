@@ -13,7 +13,7 @@ export function unpairedBracket(ed: Editor, from: Position, wanted: string, othe
     return quoted.get(line)?.find(([start, end]) => column > start && column < end);
   };
   const startsInQuote = quoteAt(from) !== undefined;
-  for (let depth = 0; (isForward ? walker.forward() : walker.backward()) !== 'nothing'; ) {
+  for (let depth = 0; (isForward ? walker.forward() : walker.backward()) !== 'nothing';) {
     const { character } = walker;
     if ((character !== wanted && character !== other) || (!startsInQuote && quoteAt(walker) !== undefined)) continue;
     if (character === other) depth++;

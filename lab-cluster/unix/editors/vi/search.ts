@@ -22,7 +22,7 @@ export function searchedText(ed: Editor, { lineBreaks }: Pattern, line: number):
 export function* matchesIn(ed: Editor, pattern: Pattern, line: number): Generator<Match, void> {
   const text = searchedText(ed, pattern, line);
   const { length } = ed.line(line);
-  for (let match = pattern.find(text, 0); match !== undefined; ) {
+  for (let match = pattern.find(text, 0); match !== undefined;) {
     yield match;
     const from = match.end > match.start ? match.end : nextColumn(text, match.end);
     match = from >= length ? undefined : pattern.find(text, from);

@@ -120,7 +120,7 @@ function brackets(ed: Editor, open: string, close: string, { isAround, times }: 
 /** Outside all brackets, the next pair counts. */
 function nextBracket(ed: Editor, from: Position, open: string, close: string): Position {
   const walker = new Walker(ed, from);
-  for (let depth = 0; walker.forward() !== 'nothing'; ) {
+  for (let depth = 0; walker.forward() !== 'nothing';) {
     if (walker.character === close) depth++;
     else if (walker.character === open && depth-- === 0) return walker.position;
   }

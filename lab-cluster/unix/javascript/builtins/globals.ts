@@ -470,6 +470,6 @@ function addBuffer(realm: Realm): void {
 }
 
 function checkBase64(realm: Realm, input: string): string {
-  if (input.length > MAX_BASE64_BYTES && realm.hasSizeLimits) throw new NotSimulated('Base64 for more than 32 MiB at once');
+  if (input.length > MAX_BASE64_BYTES) throw new NotSimulated('Base64 for more than 32 MiB at once');
   return input;
 }

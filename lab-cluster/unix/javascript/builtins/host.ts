@@ -33,6 +33,8 @@ export function addHost(realm: Realm, argv: readonly string[]): void {
       const text = toBytes(`${formatLog(given)}\n`);
       if (isError) yield* process.complain(text);
       else yield* process.print(text);
+      // Node's console ignores errors of its streams.
+      process.lostOutput = undefined;
       return undefined;
     };
   const console = realm.functions({

@@ -13,7 +13,9 @@ export function parseJson(realm: Realm, text: string): Value {
   try {
     return fromJson(realm, JSON.parse(text));
   } catch (error) {
-    throw realm.error('SyntaxError', error instanceof Error ? error.message : 'Unexpected end of JSON input');
+    // Simplified: newer engines add the line and the column. A history must not depend on the engine that runs it.
+    const message = error instanceof Error ? error.message.replace(/ \(line \d+ column \d+\)$/, '') : 'Unexpected end of JSON input';
+    throw realm.error('SyntaxError', message);
   }
 }
 

@@ -30,7 +30,7 @@ function patternOf(realm: Realm, value: Value, flags = ''): RegExp {
 
 /** Counts the matches in a long text before they are collected. Returns the pattern. */
 function checkMatches(realm: Realm, text: string, pattern: RegExp): RegExp {
-  if (!pattern.global || text.length <= MAX_ITEMS || !realm.hasSizeLimits) return pattern;
+  if (!pattern.global || text.length <= MAX_ITEMS) return pattern;
   const matches = text.matchAll(pattern);
   for (let count = 1; matches.next().done !== true; count++) realm.checkItems(count);
   return pattern;
@@ -92,8 +92,8 @@ export const textMethods: Readonly<Record<string, Method>> = {
   replaceAll: (realm, self, given) => replace(realm, self, given, true),
   search: (realm, self, [search]) => self.search(patternOf(realm, search)),
   split: (realm, self, [by, most]) => {
-    const limit = realm.hasSizeLimits ? MAX_ITEMS + 1 : undefined;
-    const parts = by === undefined ? [self] : self.split(by instanceof JsPattern ? by.pattern : toText(realm, by), limit);
+    const separator = by instanceof JsPattern ? by.pattern : toText(realm, by);
+    const parts = by === undefined ? [self] : self.split(separator, MAX_ITEMS + 1);
     return realm.array(most === undefined ? parts : parts.slice(0, Number(most)));
   },
   ...Object.fromEntries(['toString', 'valueOf'].map((name): [string, Method] => [name, (_, self) => self])),

@@ -60,14 +60,13 @@ export const listMethods: Methods = {
   *sort(call, self) {
     const list = items(self);
     const sorted = yield* sortBy(call, list);
-    replaceItems(call.run, list, sorted);
+    replaceItems(list, sorted);
     return null;
   },
 };
 
-/** A spread overflows the stack for a long list. That killed the process in earlier generations, and their histories must replay. */
-export function replaceItems(run: Call['run'], list: Value[], values: readonly Value[]): void {
-  if (!run.hasSizeLimits) return void list.splice(0, list.length, ...values);
+/** A spread would overflow the stack for a long list. */
+export function replaceItems(list: Value[], values: readonly Value[]): void {
   list.length = 0;
   for (const value of values) list.push(value);
 }

@@ -44,7 +44,7 @@ function boundedText({ run }: Call, self: Value): string {
 
 /** Stops at the limit, because the parts of a long text need many times its memory. */
 function partsOf({ run }: Call, whole: string, separator: string | RegExp): string[] {
-  const parts = whole.split(separator, run.hasSizeLimits ? MAX_ITEMS + 1 : undefined);
+  const parts = whole.split(separator, MAX_ITEMS + 1);
   run.checkItems(parts.length);
   return parts;
 }

@@ -117,7 +117,7 @@ function messageAt(text: string, at: number): string {
 function failureOf(text: string): number {
   const valid = /\s*(?:[{}[\],:]|"(?:[^"\\\n]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?|true|false|null)/y;
   let at = 0;
-  for (valid.lastIndex = 0; valid.test(text); ) at = valid.lastIndex;
+  for (valid.lastIndex = 0; valid.test(text);) at = valid.lastIndex;
   return at + (/^\s*/.exec(text.slice(at))?.[0].length ?? 0);
 }
 
@@ -173,7 +173,7 @@ export function randomModule(run: Interpreter): Module {
   const shuffled = (items: readonly Value[]): Value[] => {
     const left = [...items];
     // Taking an item out of the middle is slow in a long list, so the last item fills the gap there.
-    const fillsGaps = items.length > LONG_LIST && run.hasSizeLimits;
+    const fillsGaps = items.length > LONG_LIST;
     return items.map(() => {
       const at = below(left.length);
       const item = left[at] ?? null;
@@ -210,7 +210,7 @@ export function randomModule(run: Interpreter): Module {
       return null;
     },
     shuffle({ given: [list = null] }) {
-      if (Array.isArray(list)) replaceItems(run, list, shuffled(list));
+      if (Array.isArray(list)) replaceItems(list, shuffled(list));
       return null;
     },
     uniform: (call) => numberArgument(call, 0, 'a') + fraction() * (numberArgument(call, 1, 'b') - numberArgument(call, 0, 'a')),
@@ -236,7 +236,7 @@ export function mathModule(run: Interpreter): Module {
       ceil: (call) => BigInt(Math.ceil(numberArgument(call, 0, 'x'))),
       factorial(call) {
         const last = numberArgument(call, 0, 'x');
-        if (last > MAX_FACTORIAL && run.hasSizeLimits) throw new NotSimulated(`factorials of numbers above ${MAX_FACTORIAL}`);
+        if (last > MAX_FACTORIAL) throw new NotSimulated(`factorials of numbers above ${MAX_FACTORIAL}`);
         let result = 1n;
         for (let i = 2n; i <= BigInt(Math.min(MAX_FACTORIAL, last)); i++) result *= i;
         return result;
@@ -257,7 +257,7 @@ export function mathModule(run: Interpreter): Module {
 
 export function base64Module(run: Interpreter): Module {
   const checked = (input: string): string => {
-    if (input.length > MAX_BASE64_BYTES && run.hasSizeLimits) throw new NotSimulated('Base64 for more than 32 MiB at once');
+    if (input.length > MAX_BASE64_BYTES) throw new NotSimulated('Base64 for more than 32 MiB at once');
     return input;
   };
   return defineModule(run, 'base64', {

@@ -7,7 +7,8 @@ import { SIGNALS } from '../signal-numbers.ts';
 import { createException, NotSimulated, objectClass, PyError, raise } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { argument, type Call, numberArgument, textArgument } from '../methods/methods.ts';
-import { checked, defineModule, type Functions } from '../native.ts';
+import { defineModule, type Functions } from '../native.ts';
+import { checked } from '../system-errors.ts';
 import { truthOf } from '../operators.ts';
 import { Dict, Instance, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
 import { drawBytes } from '../../files/devices.ts';
@@ -58,7 +59,7 @@ const pathFunctions: Functions = {
 };
 
 function* system({ run, given }: Call): Task<Value> {
-  yield* run.flush();
+  yield* run.tryToFlush();
   const started = run.process.start(['sh', '-c', toBytes(plain(given[0]))]);
   return started.ok ? BigInt((yield* started.value.wait()) << 8) : BigInt(127 << 8);
 }
@@ -166,7 +167,7 @@ const functions: Functions = {
     }),
   urandom(call) {
     const size = numberArgument(call, 0, 'size');
-    return call.run.hasSizeLimits ? randomBytes(call.run, size) : randomBytesAtOnce(call.run, size);
+    return randomBytes(call.run, size);
   },
   walk: (call) => [...walk(call.run, textArgument(call, 0, 'top'))],
 };
@@ -182,14 +183,6 @@ function* randomBytes(run: Interpreter, size: number): Task<Value> {
     yield* run.work(part.length >> 10);
   }
   return new PyBytes(data);
-}
-
-/** For the histories from before the correction BoundedSizes. */
-function randomBytesAtOnce(run: Interpreter, size: number): Value {
-  run.hold(size);
-  const bytes = Array.from({ length: size }, () => BigInt(run.process.system.rng.below(256)));
-  const make = run.builtins.get('bytes');
-  return make instanceof PyClass ? run.callNow(make, [bytes]) : null;
 }
 
 function record(name: string, fields: Readonly<Record<string, Value>>): Instance {

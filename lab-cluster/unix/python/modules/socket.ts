@@ -14,7 +14,8 @@ import { createException, exceptions, NotSimulated, PyError, raise } from '../er
 import { createFile } from '../file-object.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { type Call, type Methods, numberArgument, textArgument } from '../methods/methods.ts';
-import { checked, defineClass, defineModule, systemError } from '../native.ts';
+import { defineClass, defineModule } from '../native.ts';
+import { checked, systemError } from '../system-errors.ts';
 import { Dict, Instance, type Module, PyBytes, PyClass, Tuple, type Value, plain } from '../values.ts';
 
 const systemErrorClass = exceptions.get('OSError');

@@ -9,7 +9,8 @@ import { createFile } from '../file-object.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { itemsOf } from '../iteration.ts';
 import { numberArgument, textArgument } from '../methods/methods.ts';
-import { defineClass, defineFunctions, defineModule, systemError } from '../native.ts';
+import { defineClass, defineFunctions, defineModule } from '../native.ts';
+import { systemError } from '../system-errors.ts';
 import { truthOf } from '../operators.ts';
 import { SIGNALS } from '../signal-numbers.ts';
 import { Dict, Instance, type Module, Tuple, type Value, plain } from '../values.ts';
@@ -232,7 +233,7 @@ export function processModule(run: Interpreter): Module {
             ? ['sh', '-c', command]
             : [command]
           : (yield* itemsOf(run, command)).map(String);
-      yield* run.flush();
+      yield* run.tryToFlush();
       const { process } = run;
       const pipes = [process.system.createPipe(), process.system.createPipe(), process.system.createPipe()] as const;
       const descriptors = new Map<number, OpenFile>();

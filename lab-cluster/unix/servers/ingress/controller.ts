@@ -86,7 +86,6 @@ class Controller {
     this.#options = {
       argv,
       release: process.environment.get('CONTROLLER_RELEASE'),
-      allowsDotsInEveryRelease: !process.system.isCorrected('DotsInIngressPaths'),
       configMap: optionValue(argv, 'configmap'),
       controller: optionValue(argv, 'controller-class') ?? 'k8s.io/ingress-nginx',
       name: optionValue(argv, 'ingress-class') ?? 'nginx',

@@ -10,6 +10,7 @@ import { optionValue, portNumber } from '../option-values.ts';
 import { encodeReply, type Reply, RespReader } from '../redis/protocol.ts';
 import { isDocument, matchesFilter, projected, sorted, updated } from './documents.ts';
 import { type Document, parseShell, plainText, printed, ShellError, type Step, type Value } from './shell-language.ts';
+import { writeDataFile } from '../data-file.ts';
 import { isLimitError, limitError } from '../../unsimulated.ts';
 
 export const MONGO_PORT = 27_017;
@@ -292,14 +293,16 @@ class Collection {
 class DocumentStore {
   readonly #process: Process;
   readonly #path: Bytes;
-  readonly #databases: Map<Bytes, Map<Bytes, readonly Document[]>>;
+  #databases: Map<Bytes, Map<Bytes, readonly Document[]>>;
+  /** The data after the last change that succeeded. */
+  #committed: Bytes;
 
   constructor(process: Process, folder: Bytes) {
     this.#process = process;
     this.#path = `${folder}/kubelab-documents.json`;
     const saved = process.files.readFile(this.#path);
-    const databases = saved.ok ? (JSON.parse(saved.value) as [Bytes, [Bytes, Document[]][]][]) : [];
-    this.#databases = new Map(databases.map(([name, collections]) => [name, new Map(collections)]));
+    this.#committed = saved.ok ? saved.value : '[]';
+    this.#databases = databasesIn(this.#committed);
   }
 
   get databaseNames(): readonly Bytes[] {
@@ -330,7 +333,16 @@ class DocumentStore {
     this.#save();
   }
 
+  /** On a full disk, it takes the change back and throws the server's error. */
   #save(): void {
-    this.#process.files.writeFile(this.#path, JSON.stringify([...this.#databases].map(([name, collections]) => [name, [...collections]])));
+    const text = JSON.stringify([...this.#databases].map(([name, collections]) => [name, [...collections]]));
+    const problem = writeDataFile(this.#process, this.#path, text);
+    if (problem === undefined) return void (this.#committed = text);
+    this.#databases = databasesIn(this.#committed);
+    throw new ShellError(`MongoServerError[OutOfDiskSpace]: 28: ${problem}`);
   }
+}
+
+function databasesIn(text: Bytes): Map<Bytes, Map<Bytes, readonly Document[]>> {
+  return new Map((JSON.parse(text) as [Bytes, [Bytes, Document[]][]][]).map(([name, collections]) => [name, new Map(collections)]));
 }

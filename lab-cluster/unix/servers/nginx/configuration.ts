@@ -32,7 +32,7 @@ const FOLDER = '/etc/nginx';
 const MAX_INCLUDE_DEPTH = 10;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
-/** Without an inspector, it reads as leniently as generation 1 did. */
+/** Without an inspector, it reads leniently, for a file that a start script may still repair. */
 export function readConfiguration(files: Files, path: Bytes, inspector?: Inspector): readonly Directive[] {
   return new FileReader({ files, folder: inspector === undefined ? FOLDER : folderOf(path) }, path, 0).read(inspector);
 }

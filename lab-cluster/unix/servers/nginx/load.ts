@@ -76,9 +76,8 @@ export function* loadConfiguration(process: Process, path: Bytes): Task<WebConfi
 }
 
 function virtualServer(process: Process, { block = [] }: Directive, http: Scope, folder: Bytes): VirtualServer {
-  const { files, system } = process;
-  const whole = (path = ''): Bytes =>
-    !system.isCorrected('CheckedNginxConfiguration') || path.startsWith('/') ? path : `${folder}/${path}`;
+  const { files } = process;
+  const whole = (path = ''): Bytes => (path.startsWith('/') ? path : `${folder}/${path}`);
   const scope = new Scope(block, http);
   const listens = scope.own('listen');
   const names = scope.own('server_name').flatMap(({ values }) => values);

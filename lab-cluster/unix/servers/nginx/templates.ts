@@ -10,7 +10,7 @@ const SCRIPT = '20-envsubst-on-templates.sh';
 export function* fillTemplates(process: Process): Task<void> {
   const { files, environment } = process;
   // Models 15-local-resolvers.envsh. Simplified: also in releases that do not have that script yet.
-  if (environment.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS') && process.system.isCorrected('NginxResolversAndValues'))
+  if (environment.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS'))
     environment.set('NGINX_LOCAL_RESOLVERS', resolverSettings(process).servers.join(' '));
   const from = environment.get('NGINX_ENVSUBST_TEMPLATE_DIR') ?? '/etc/nginx/templates';
   const to = environment.get('NGINX_ENVSUBST_OUTPUT_DIR') ?? '/etc/nginx/conf.d';

@@ -120,3 +120,33 @@ test('runs the commands of a transaction together', () => {
   const script = "redis-server & sleep 0.1; printf 'MULTI\\nINCR a\\nINCR a\\nEXEC\\nEXEC\\n' | redis-cli";
   expect(runCommand(['sh', '-c', script], { tools: servers }).stdout).toBe('OK\nQUEUED\nQUEUED\n1\n2\nERR EXEC without MULTI\n\n');
 });
+
+// The messages are those of a real Redis 7.4.7.
+test.each([
+  ['--maxmemory 256Mi', 'argument must be a memory value'],
+  ['--maxmemory 1.5gb', 'argument must be a memory value'],
+  ['--maxmemory=1gb', 'Bad directive or wrong number of arguments'],
+  ['--appendonly true', "argument must be 'yes' or 'no'"],
+  ['--loglevel info', 'argument(s) must be one of the following: debug, verbose, notice, warning, nothing'],
+  ['--databases 0', 'argument must be between 1 and 2147483647 inclusive'],
+  ['--port tcp://10.96.0.9:6379', "argument couldn't be parsed into an integer"],
+  ['--requirepass', 'wrong number of arguments'],
+  ['--requirepass a b', 'wrong number of arguments'],
+  ['--save 60', 'Invalid save parameters'],
+  ['--replicaof leader', 'wrong number of arguments'],
+])('the server refuses to start with %s', (options, problem) => {
+  const { exitCode, stderr } = runCommand(['redis-server', ...options.split(' ')], { tools: servers });
+  expect([exitCode, stderr.trim().split('\n').at(-1)]).toEqual([1, problem]);
+});
+
+test('the server names the wrong line of its file', () => {
+  const { stderr } = runCommand(['redis-server', '/r.conf'], { tools: servers, files: { '/r.conf': '# cache\nmaxmemory 1Gi\n' } });
+  expect(stderr).toContain("Reading the configuration file, at line 2\n>>> 'maxmemory 1Gi'\nargument must be a memory value");
+});
+
+test('the server accepts the usual ways to write a value, and CONFIG SET refuses a wrong one', () => {
+  const options = `--maxmemory 1GB --save '' '--appendonly yes' --loglevel NOTICE --requirepass 'a "b'`;
+  const asked = ['GET maxmemory', 'SET maxmemory 1Gi'].map((words) => `redis-cli -a 'a "b' CONFIG ${words}`).join('; ');
+  const { stdout } = runCommand(['sh', '-c', `redis-server ${options} & sleep 0.1; ${asked}`], { tools: servers });
+  expect(stdout).toMatch(/^maxmemory\n1073741824\nERR CONFIG SET failed .* argument must be a memory value\n/);
+});

@@ -11,6 +11,7 @@ import { defineServer } from '../../tool.ts';
 import { refusedLogin } from '../database-faults.ts';
 import { Channels } from './channels.ts';
 import { keyCommand, runKeyCommand } from './commands.ts';
+import { problemOf } from './directives.ts';
 import { encodeReply, OK, type Reply, RespReader } from './protocol.ts';
 import { SavedKeys } from './saved-keys.ts';
 import { RedisSettings } from './settings.ts';
@@ -31,6 +32,12 @@ export const redis = defineServer({
       return 0;
     }
     const settings = new RedisSettings(process);
+    if (settings.refused !== undefined) {
+      const { line, text } = settings.refused;
+      const head = `\n*** FATAL CONFIG FILE ERROR (Redis ${versionOf(process)}) ***\nReading the configuration file, at line ${line}`;
+      yield* process.complain(`${head}\n>>> '${text}'\n${problemOf(settings.refused)}\n`);
+      return 1;
+    }
     const server = new RedisServer(process, settings);
     yield* server.saved.load();
     const code = yield* serveConnections(process, {
@@ -136,7 +143,7 @@ class RedisServer {
   /** Simplified: there is only the default user, whatever name the client gives. */
   #authenticate(client: Client, values: readonly Bytes[]): Reply {
     const password = this.#settings.get('requirepass');
-    if (password === '' && this.#process.system.isCorrected('NeedlessRedisPassword')) {
+    if (password === '') {
       if (this.#settings.hasLogin) return OK;
       if (values.length > 1) return values[0] === 'default' ? OK : { error: WRONG_LOGIN };
       // The next command withdraws this fault, because some clients carry on.
@@ -167,15 +174,21 @@ class RedisServer {
     if (command === undefined || this.#settings.isSentinel) return this.#serverCommand(words);
     const { leader } = this.#settings;
     if (leader === undefined) {
-      const reply = runKeyCommand(this.#store, command, words);
-      if (command.writes === true) {
-        this.saved.append(words);
-        this.#written.wake();
-      }
-      return reply;
+      return command.writes === true ? this.#write(command, words) : runKeyCommand(this.#store, command, words);
     }
     if (command.writes === true) return { error: "READONLY You can't write against a read only replica." };
     return yield* this.#askLeader(worker, leader, words);
+  }
+
+  /** Simplified: the first write that finds the disk full gets the error too. A real server confirms it, and refuses only later ones. */
+  #write(command: Parameters<typeof runKeyCommand>[1], words: readonly Bytes[]): Reply {
+    const refusal = (problem: Bytes): Reply => ({ error: `MISCONF Errors writing to the AOF file: ${problem}` });
+    const earlier = this.saved.flush();
+    if (earlier !== undefined) return refusal(earlier);
+    const reply = runKeyCommand(this.#store, command, words);
+    const problem = this.saved.append(words);
+    this.#written.wake();
+    return problem === undefined ? reply : refusal(problem);
   }
 
   /** Repeats the commands until one of them finds something. 0 seconds: without end. */
@@ -239,8 +252,7 @@ class RedisServer {
       case 'CONFIG':
         return this.#settings.command(values);
       case 'SAVE':
-        this.saved.save();
-        return OK;
+        return this.saved.save() === undefined ? OK : { error: 'ERR' };
       case 'MEMORY':
         return first.toUpperCase() === 'USAGE' ? memoryOf(this.#store.get(second)) : OK;
       case 'OBJECT':
@@ -251,8 +263,8 @@ class RedisServer {
       case 'QUIT':
         return OK;
       case 'BGSAVE':
-        this.saved.save();
-        return { status: 'Background saving started' };
+        // Simplified: a real server finds a full disk only after its answer, and reports it in its log and to later writes.
+        return this.saved.save() === undefined ? { status: 'Background saving started' } : { error: 'ERR' };
       case 'PUBSUB':
         return first.toUpperCase() === 'CHANNELS' ? this.#channels.names : [];
       case 'COMMAND':

@@ -3,6 +3,7 @@
 import type { Task } from '../../../base/sim/sim.ts';
 import { contentFile } from '../../files/open-regular-file.ts';
 import type { Bytes, Process } from '../../program.ts';
+import { writeDataFile } from '../data-file.ts';
 import { floatText } from './command.ts';
 import { keyCommand, runKeyCommand } from './commands.ts';
 import { encodeReply, RespReader } from './protocol.ts';
@@ -13,6 +14,8 @@ export class SavedKeys {
   readonly #process: Process;
   readonly #settings: RedisSettings;
   readonly #store: RedisStore;
+  /** The writes that are in memory, but found no space in the log. */
+  #unlogged = '';
 
   constructor(process: Process, settings: RedisSettings, store: RedisStore) {
     this.#process = process;
@@ -30,18 +33,28 @@ export class SavedKeys {
     }
   }
 
-  /** Records a write, with the absolute time at which its key expires. */
-  append(words: readonly Bytes[]): void {
-    if (!this.#appends) return;
+  /** Records a write, with the absolute time at which its key expires. Returns the system's message if the disk is full. */
+  append(words: readonly Bytes[]): Bytes | undefined {
+    if (!this.#appends) return undefined;
+    this.#unlogged += encodeReply(words) + this.#expiry(words[1] ?? '');
+    return this.flush();
+  }
+
+  /** Tries again to log what found no space. Returns the system's message if the disk is still full. */
+  flush(): Bytes | undefined {
+    if (this.#unlogged === '') return undefined;
     const { files } = this.#process;
     files.makeFolder(this.#logFolder);
     const before = files.readFile(this.#logPath);
-    files.writeFile(this.#logPath, (before.ok ? before.value : '') + encodeReply(words) + this.#expiry(words[1] ?? ''));
+    const problem = writeDataFile(this.#process, this.#logPath, (before.ok ? before.value : '') + this.#unlogged);
+    if (problem === undefined) this.#unlogged = '';
+    return problem;
   }
 
-  save(): void {
+  /** Returns the system's message if the disk is full. The earlier dump then stays. */
+  save(): Bytes | undefined {
     const commands = this.#store.keys.map((key) => encodeReply(creation(this.#store, key)) + this.#expiry(key));
-    this.#process.files.writeFile(this.#dumpPath, commands.join(''));
+    return writeDataFile(this.#process, this.#dumpPath, commands.join(''));
   }
 
   /** At its end, a server saves only with a rule for saves. */

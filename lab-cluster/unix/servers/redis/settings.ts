@@ -1,6 +1,7 @@
 // The configuration of a Redis server: its defaults, its file, its options, and `CONFIG`.
 import type { Bytes, Process } from '../../program.ts';
 import { isLoopback } from '../../sockets/loopback.ts';
+import { type Directive, directivesOf, problemOf } from './directives.ts';
 import type { Reply } from './protocol.ts';
 import { matches } from './store.ts';
 
@@ -36,22 +37,20 @@ export class RedisSettings {
   /** The host and port of each `sentinel monitor`, by its name. */
   readonly monitored = new Map<Bytes, readonly Bytes[]>();
 
+  /** The first directive with a wrong value. The server does not start with one. */
+  readonly refused: Directive | undefined;
+
   /** The configuration file, then the options: `redis-server /etc/redis.conf --port 7000`. */
-  constructor({ argv, files, folder, environment, system }: Process) {
-    this.isSentinel = argv.includes('--sentinel') && system.isCorrected('SentinelPort');
+  constructor({ argv, files, folder, environment }: Process) {
+    this.isSentinel = argv.includes('--sentinel');
     if (this.isSentinel) this.#values.set('port', '26379');
     this.#isBefore7 = /^[1-6](?:\.|$)/.test(environment.get('REDIS_VERSION') ?? '');
     this.#values.set('dir', folder);
     const [first = ''] = argv.slice(1);
     const file = first.startsWith('-') || first === '' ? undefined : files.readFile(first);
-    this.#read(file?.ok === true ? file.value.split('\n') : []);
-    this.#read(
-      argv
-        .slice(1)
-        .join(' ')
-        .split(/(?:^| )--/)
-        .slice(1),
-    );
+    const directives = directivesOf(file?.ok === true ? file.value : '', argv.slice(1));
+    this.refused = directives.find((directive) => problemOf(directive) !== undefined);
+    this.#read(directives);
   }
 
   get(name: string): Bytes {
@@ -100,18 +99,18 @@ export class RedisSettings {
       if (!this.#values.has(name)) return { error: `ERR Unknown option or number of arguments for CONFIG SET - '${name}'` };
       if (FIXED.includes(name))
         return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - can't set immutable config` };
-      this.set(name, sized(name, words[at + 1] ?? ''));
+      const value = words[at + 1] ?? '';
+      const problem = problemOf({ name, values: [value] });
+      if (problem !== undefined) return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}` };
+      this.set(name, sized(name, value));
     }
     return { status: 'OK' };
   }
 
-  #read(lines: readonly Bytes[]): void {
+  #read(directives: readonly Directive[]): void {
     let saves: Bytes[] | undefined;
-    for (const line of lines) {
-      const [given = '', ...values] = line.trim().split(/\s+/);
-      const name = given === 'slaveof' ? 'replicaof' : given.toLowerCase();
-      const value = values.map((each) => each.replace(/^(["'])(.*)\1$/, '$2')).join(' ');
-      if (name === '' || name.startsWith('#')) continue;
+    for (const { name, values } of directives) {
+      const value = values.join(' ');
       if (name === 'sentinel' && values[0] === 'monitor') this.monitored.set(values[1] ?? '', values.slice(2, 4));
       // Each line adds a time and a number of changes. An empty text removes them.
       if (name === 'save') saves = value === '' ? [] : [...(saves ?? []), value];

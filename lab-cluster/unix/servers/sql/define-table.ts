@@ -125,14 +125,9 @@ function parseReference(cursor: Cursor, target: Table, name: Bytes, columns: rea
   target.references = [...target.references, { name, columns, table, to }];
 }
 
-interface Alteration {
-  /** Gives the value that an added column gets in the rows that exist. */
-  readonly fill: (column: Column) => Value;
-  /** A column may come with IF EXISTS or IF NOT EXISTS. */
-  readonly takesConditions: boolean;
-}
-
-export function alterTable(cursor: Cursor, name: Bytes, table: Table, { fill, takesConditions }: Alteration): Bytes | undefined {
+/** `fill` gives the value that an added column gets in the rows that exist. */
+export function alterTable(cursor: Cursor, name: Bytes, table: Table, fill: (column: Column) => Value): Bytes | undefined {
+  const takesConditions = cursor.dialect === 'postgres';
   const hasNextColumn = (): boolean => columnIndex(table, cursor.peek().text) >= 0;
   let renamed: Bytes | undefined;
   cursor.list(() => {

@@ -41,6 +41,12 @@ export function syntaxError(dialect: Dialect, statement: Bytes, at: number, word
   return new SqlError('1064 42000', `${manual} near '${statement.slice(at, at + 80)}' at line ${line}`);
 }
 
+/** `reason` is the system's message. Simplified: PostgreSQL's message names the same file for every table. */
+export function diskFull(dialect: Dialect, reason: Bytes): SqlError {
+  if (dialect === 'mysql') return new SqlError('1030 HY000', `Got error 28 - '${reason}' from storage engine`);
+  return new SqlError('53100', `could not extend file "base/5/16384": ${reason}`);
+}
+
 export function noTable(dialect: Dialect, database: Bytes, table: Bytes, at?: number): SqlError {
   if (dialect === 'mysql') return new SqlError('1146 42S02', `Table '${database}.${table}' doesn't exist`);
   return new SqlError('42P01', `relation "${table}" does not exist`, at === undefined ? {} : { at });

@@ -30,7 +30,6 @@ export interface Scope {
   readonly where?: Bytes;
   /** `version()`, `now()`, `@@hostname` … */
   valueOf(name: Bytes): Bytes | undefined;
-  readonly hasSizeLimits: boolean;
   runQuery(query: SelectQuery, outer: Scope): RowSet;
 }
 
@@ -116,7 +115,7 @@ function call(expression: Extract<Expression, { op: 'call' }>, scope: Scope): Va
   if (run !== undefined) {
     const values = args.map((each) => evaluate(each, scope));
     const isTooLong = name === 'repeat' && Number(values[1]) > MAX_REPEATS;
-    if (isTooLong && scope.hasSizeLimits) throw unsupported(scope.dialect, `call of repeat: the limit is ${MAX_REPEATS} times`);
+    if (isTooLong) throw unsupported(scope.dialect, `call of repeat: the limit is ${MAX_REPEATS} times`);
     return run(values);
   }
   const value = args.length === 0 ? scope.valueOf(name) : undefined;

@@ -117,7 +117,7 @@ export class MysqlClient {
 /** The strings of a packet, each after its length. */
 function textsOf(packet: Bytes, most = 6): readonly (Bytes | null)[] | readonly Bytes[] {
   const texts: (Bytes | null)[] = [];
-  for (let at = 0; at < packet.length && texts.length < most; ) {
+  for (let at = 0; at < packet.length && texts.length < most;) {
     const first = packet.charCodeAt(at);
     const size = first === 0xfc ? 2 : first === 0xfd ? 3 : 0;
     const length = size === 0 ? first : numberOf(packet.slice(at + 1, at + 1 + size), 'little');

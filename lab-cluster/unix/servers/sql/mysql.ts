@@ -27,12 +27,6 @@ const NO_USER = '\0';
 const SALT_LENGTH = 20;
 const USUAL_FOLDER = '/var/lib/mysql';
 
-/** Earlier releases of kubelab ignored --datadir, and left no record of the first start beside the tables. Their rows stay in use. */
-function dataFolder({ argv, files }: Process): Bytes {
-  const has = (name: string): boolean => files.facts(`${USUAL_FOLDER}/${name}`).ok;
-  return has('kubelab-tables.json') && !has('kubelab-setup.json') ? USUAL_FOLDER : (optionValue(argv, 'datadir') ?? USUAL_FOLDER);
-}
-
 export const mysql = defineServer({
   names: ['mysqld', 'mariadbd'],
   folder: '/usr/sbin',
@@ -41,7 +35,7 @@ export const mysql = defineServer({
     const database = environment.get('MYSQL_DATABASE') ?? environment.get('MARIADB_DATABASE');
     const store = new TableStore(
       process,
-      dataFolder(process),
+      optionValue(process.argv, 'datadir') ?? USUAL_FOLDER,
       ['information_schema', 'mysql', 'performance_schema', 'sys', ...(database === undefined ? [] : [database])],
       'mysql',
     );

@@ -11,14 +11,13 @@ type Row = readonly Value[];
 /** Joins and series that make more rows are refused, because they would stop the simulation for seconds. */
 const MAX_ROWS = 200_000;
 
-export interface QuerySources extends Pick<Scope, 'dialect' | 'valueOf' | 'hasSizeLimits'> {
+export interface QuerySources extends Pick<Scope, 'dialect' | 'valueOf'> {
   table(source: TableSource): RowSet;
 }
 
 export function runSelect(query: SelectQuery, sources: QuerySources, outer?: Scope): RowSet {
   const base: Scope = {
     dialect: sources.dialect,
-    hasSizeLimits: sources.hasSizeLimits,
     fields: [],
     row: [],
     ...(outer === undefined ? {} : { outer }),

@@ -123,7 +123,6 @@ function sourcesOf(session: SqlSession): QuerySources {
   const { dialect, store } = session;
   return {
     dialect,
-    hasSizeLimits: store.hasSizeLimits,
     valueOf: (name) => valueIn(session, name),
     table(source: TableSource) {
       const name = source.database === undefined ? source.table : `${source.database}.${source.table}`.toLowerCase();
@@ -175,7 +174,6 @@ function scopeOf(session: SqlSession): Scope {
   const sources = sourcesOf(session);
   return {
     dialect: session.dialect,
-    hasSizeLimits: sources.hasSizeLimits,
     fields: [],
     row: [],
     valueOf: (name) => valueIn(session, name),
@@ -236,8 +234,7 @@ function createTable(cursor: Cursor, session: SqlSession): SqlResult {
 function changeTable(cursor: Cursor, session: SqlSession): SqlResult {
   cursor.accept('if', 'exists');
   const { name, table, tables } = tableNamed(cursor, session);
-  const takesConditions = cursor.dialect === 'postgres' && session.store.hasConditionalColumns;
-  const renamed = alterTable(cursor, name, table, { fill: (column) => defaultOf(column, scopeOf(session)), takesConditions });
+  const renamed = alterTable(cursor, name, table, (column) => defaultOf(column, scopeOf(session)));
   if (renamed !== undefined) {
     tables.delete(name);
     tables.set(renamed, table);
@@ -287,7 +284,7 @@ function createUser(cursor: Cursor, session: SqlSession): SqlResult {
   cursor.accept('if', 'not', 'exists');
   const user = cursor.peek().kind === 'text' ? cursor.take().text : cursor.name();
   let password = '';
-  for (let isNext = false; !cursor.isAtEnd; ) {
+  for (let isNext = false; !cursor.isAtEnd;) {
     const { kind, text } = cursor.take();
     if (kind === 'text' && isNext) password = text;
     isNext = /^(?:by|password)$/i.test(text);

@@ -1,8 +1,8 @@
 // The databases and tables of a SQL server. They are saved as a file in its data folder, so a volume keeps them.
 import type { Bytes, Process } from '../../program.ts';
-import { noDatabase } from './errors.ts';
+import { writeDataFile } from '../data-file.ts';
+import { diskFull, noDatabase } from './errors.ts';
 import type { Dialect, Value, ValueType } from './values.ts';
-import { hasSizeLimits } from '../../size-limits.ts';
 
 export interface Column {
   readonly name: Bytes;
@@ -51,6 +51,8 @@ export class TableStore {
   readonly #process: Process;
   readonly #dialect: Dialect;
   #databases: Databases;
+  /** The data after the last change that succeeded. */
+  #committed: Bytes;
   /** Those that CREATE USER has made, with their passwords. */
   readonly users = new Map<Bytes, Bytes>();
   /** Whether the server found no data of an earlier one. */
@@ -64,14 +66,7 @@ export class TableStore {
     this.isNew = !saved.ok;
     this.#databases = new Map(first.map((name) => [name, new Map<Bytes, Table>()]));
     if (saved.ok) this.#read(saved.value);
-  }
-
-  get hasConditionalColumns(): boolean {
-    return this.#process.system.isCorrected('ConditionalColumns');
-  }
-
-  get hasSizeLimits(): boolean {
-    return hasSizeLimits(this.#process.system);
+    this.#committed = saved.ok ? saved.value : this.snapshot();
   }
 
   get names(): readonly Bytes[] {
@@ -95,9 +90,13 @@ export class TableStore {
     return this.#databases.delete(name);
   }
 
-  /** Simplified: without the folder, the tables live only as long as the server. */
+  /** On a full disk, it takes the change back and throws the server's error. */
   save(): void {
-    this.#process.files.writeFile(this.#path, this.snapshot());
+    const text = this.snapshot();
+    const problem = writeDataFile(this.#process, this.#path, text);
+    if (problem === undefined) return void (this.#committed = text);
+    this.#read(this.#committed);
+    throw diskFull(this.#dialect, problem);
   }
 
   snapshot(): Bytes {

@@ -19,6 +19,7 @@ const READ_TIMEOUT_MS = 3_600_000;
 /** For the other reasons, the Service itself shows what is wrong. */
 const SETTINGS: Readonly<Partial<Record<SkipReason, RefusingSetting>>> = {
   annotation: 'annotation',
+  'no middleware': 'annotation',
   'external name': 'external name',
   'beside rules': 'default backend',
   'second default': 'default backend',

@@ -8,6 +8,7 @@ import type { Router, SkipReason } from './routers.ts';
 /** Traefik says nothing about a default backend beside rules. */
 const MESSAGES: Readonly<Record<SkipReason, string | undefined>> = {
   annotation: 'Failed to parse annotations',
+  'no middleware': 'error="middleware does not exist"',
   'no service': 'Cannot create service error="service not found"',
   'no port': 'Cannot create service error="service port not found"',
   'external name': 'Cannot create service error="externalName services not allowed"',
@@ -18,7 +19,7 @@ const MESSAGES: Readonly<Record<SkipReason, string | undefined>> = {
 
 export function skipMessage({ servers, ingress: { metadata }, backend }: Router): string | undefined {
   const message = typeof servers === 'string' ? MESSAGES[servers] : undefined;
-  const service = servers === 'annotation' ? '' : ` serviceName=${backend.service?.name ?? ''}`;
+  const service = servers === 'annotation' || servers === 'no middleware' ? '' : ` serviceName=${backend.service?.name ?? ''}`;
   return message && `${message} ingress=${metadata.name} namespace=${metadata.namespace} providerName=kubernetes${service}`;
 }
 

@@ -34,7 +34,7 @@ function ingress(rule: string, annotations: Record<string, string> = {}): Ingres
 
 /** The endpoint of each router that would get the request, or why Traefik has left it out. */
 function candidates(ingresses: readonly IngressObject[], url: string, option = ''): readonly string[] {
-  const flags = ['--entrypoints.web.address=:80', `--providers.kubernetesingress${option}`];
+  const flags = ['--entrypoints.web.address=:80', ...`--providers.kubernetesingress${option}`.split(' ')];
   const { entryPoints, ingress: options } = traefikOptionsOf(valuesOfFlags(flags));
   const { protocol, host, pathname: path } = new URL(url);
   const arrival = { entryPoint: entryPoints[0] as EntryPoint, isTls: protocol === 'https:', host, path };
@@ -81,4 +81,14 @@ test('uses only the first default backend of an Ingress without rules, and after
   });
   const ingresses = [fallback('a', ingress('s /x Prefix a').spec), fallback('b'), fallback('a'), ingress('- / Prefix a')];
   expect(candidates(ingresses, 'http://s/')).toEqual(['a', 'beside rules', 'b', 'second default']);
+});
+
+test.each([
+  ['login', '', 'no middleware'],
+  ['shop-login@kubernetescrd', '', 'no middleware'],
+  ['shop-login@kubernetescrd', ' --providers.kubernetescrd', 'a'],
+  ['shop-login@kubernetescrd, login@docker', ' --providers.kubernetescrd', 'no middleware'],
+  ['login@file', '', 'a'],
+])('with the middlewares %s and the options "%s", the request meets: %s', (middlewares, option, expected) => {
+  expect(candidates([ingress('s / Prefix a', { middlewares })], 'http://s/', option)).toEqual([expected]);
 });

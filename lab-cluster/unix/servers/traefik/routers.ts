@@ -3,11 +3,20 @@
 import { RE2JS } from 're2js';
 import { endpointsAt } from '../ingress/backends.ts';
 import type { Backends, IngressBackend, IngressObject, IngressPath } from '../ingress/objects.ts';
-import { backendScheme, invalidAnnotation, PREFIX, type RouterSettings, routerSettingsOf, usedEntryPoints } from './rules/annotations.ts';
+import {
+  backendScheme,
+  impossibleMiddleware,
+  invalidAnnotation,
+  PREFIX,
+  type RouterSettings,
+  routerSettingsOf,
+  usedEntryPoints,
+} from './rules/annotations.ts';
 import type { EntryPoint, IngressOptions } from './rules/options.ts';
 
 /** Why Traefik leaves out a path of an Ingress. The request then goes to the next router that matches, or gets a 404. */
-export type SkipReason = 'annotation' | 'no service' | 'no port' | 'external name' | 'no endpoints' | 'beside rules' | 'second default';
+export type SkipReason =
+  'annotation' | 'no middleware' | 'no service' | 'no port' | 'external name' | 'no endpoints' | 'beside rules' | 'second default';
 
 export interface Servers {
   readonly scheme: string;
@@ -64,11 +73,13 @@ function routersOfIngress(ingress: IngressObject, backends: Backends, options: I
   const { rules = [], defaultBackend } = ingress.spec;
   const settings = routerSettingsOf(annotations);
   const isInvalid = invalidAnnotation('router', annotations) !== undefined;
+  const lacksMiddleware = impossibleMiddleware(annotations, options.providers) !== undefined;
+  const ofIngress = lacksMiddleware ? 'no middleware' : undefined;
   const routerTo = (backend: IngressBackend, skipped: SkipReason | undefined) => ({
     ingress,
     backend,
     settings,
-    servers: isInvalid ? 'annotation' : (skipped ?? serversOf(namespace, backend, backends, options)),
+    servers: isInvalid ? 'annotation' : (skipped ?? ofIngress ?? serversOf(namespace, backend, backends, options)),
   });
   const ofPaths = rules.flatMap(({ host = '', http }) =>
     (http?.paths ?? []).map((place): Router => {

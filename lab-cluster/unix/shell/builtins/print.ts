@@ -1,11 +1,11 @@
 // Builtins that also exist as programs: `echo`, `printf`, `test` and `[`. Only kubelab has `not-simulated`.
 import type { Task } from '../../../base/sim/sim.ts';
+import { errorText, isDiskFull } from '../../files/error-text.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Builtin, Shell } from '../shell.ts';
 import { echo, plainEcho } from './echo.ts';
 import { type BashTimes, printf } from './printf.ts';
 import { test } from './test.ts';
-import { hasSizeLimits } from '../../size-limits.ts';
 import { recordLimit } from '../../unsimulated.ts';
 import { ShellError } from '../errors.ts';
 
@@ -24,12 +24,17 @@ export function programName(process: Process): Bytes {
   return (process.argv[0] ?? 'sh').replace(/^.*\//, '').replace(/^-/, '');
 }
 
-function* print(shell: Shell, text: Bytes): Task<number> {
-  if (shell.process.descriptors.has(1)) {
-    yield* shell.process.print(text);
-    return 0;
+function* print(shell: Shell, text: Bytes, name = 'echo'): Task<number> {
+  const { process } = shell;
+  if (!process.descriptors.has(1)) {
+    yield* process.complain(`${programName(process)}: write error: Bad file descriptor\n`);
+    return 1;
   }
-  yield* shell.process.complain(`${programName(shell.process)}: write error: Bad file descriptor\n`);
+  const error = yield* process.print(text);
+  if (!isDiskFull(error)) return 0;
+  process.lostOutput = undefined;
+  if (shell.isDash) yield* complain(shell, `${name}: I/O error`);
+  else yield* complain(shell, `${shell.dialect === 'bash' ? `${name}: ` : ''}write error: ${errorText(error)}`);
   return 1;
 }
 
@@ -70,9 +75,9 @@ function* runPrintf(shell: Shell, argv: readonly Bytes[]): Task<number> {
     return 2;
   }
   const { output, errors, status, limit } = printf(format, args, shell.dialect === 'bash' ? bashTimes(shell) : undefined);
-  if (limit !== undefined && hasSizeLimits(shell.process.system)) throw new ShellError(recordLimit(shell.process, limit), 1);
+  if (limit !== undefined) throw new ShellError(recordLimit(shell.process, limit), 1);
   for (const error of errors) yield* complain(shell, error);
   if (hasVariable) shell.variables.set(argv[2] ?? '', output);
-  else if (output !== '') return (yield* print(shell, output)) || status;
+  else if (output !== '') return (yield* print(shell, output, 'printf')) || status;
   return status;
 }

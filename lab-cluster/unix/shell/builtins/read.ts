@@ -7,7 +7,7 @@ import { type LineOptions, readLine, readLineInTime } from '../run/read-line.ts'
 import type { Builtin, Shell } from '../shell.ts';
 import { splitLine } from './split-line.ts';
 import { noteIgnored, recordLimit } from '../../unsimulated.ts';
-import { hasSizeLimits, MAX_LINES } from '../../size-limits.ts';
+import { MAX_LINES } from '../../size-limits.ts';
 
 export const readBuiltins: Readonly<Record<string, Builtin>> = {
   read: { run: runRead },
@@ -99,9 +99,8 @@ function* runMapfile(shell: Shell, [, ...words]: readonly Bytes[]): Task<number>
   const delimiter = values.has('d') ? (values.get('d') ?? '').slice(0, 1) || '\0' : '\n';
   let content = '';
   for (let bytes = yield* input.read(); bytes !== ''; bytes = yield* input.read()) content += bytes;
-  const isLimited = hasSizeLimits(shell.process.system);
-  const lines = content.split(delimiter, isLimited ? MAX_LINES + 1 : undefined);
-  if (isLimited && lines.length > MAX_LINES) throw new ShellError(recordLimit(shell.process, 'more than 2 million lines at once'), 1);
+  const lines = content.split(delimiter, MAX_LINES + 1);
+  if (lines.length > MAX_LINES) throw new ShellError(recordLimit(shell.process, 'more than 2 million lines at once'), 1);
   if (lines.at(-1) === '') lines.pop();
   const first = Number(values.get('s') ?? 0);
   const wanted = lines.slice(first, Number(values.get('n') ?? 0) > 0 ? first + Number(values.get('n')) : undefined);

@@ -25,7 +25,7 @@ export function replace(text: Bytes, pattern: Pattern, replacement: Bytes, where
   }
   let result = '';
   let copied = 0;
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     const end = matchEnds(pattern, text, at).at(-1);
     if (end !== undefined && (end > at || where === 'start')) {
       result += text.slice(copied, at) + replacement;

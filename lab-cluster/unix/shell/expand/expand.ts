@@ -8,7 +8,6 @@ import { expandParameter, unsetError, type WordExpander } from './parameter.ts';
 import { findPaths } from './paths.ts';
 import { quotePattern } from './pattern.ts';
 import { type Field, FieldsResult, PatternResult, type Result, TextResult } from './results.ts';
-import { hasSizeLimits } from '../../size-limits.ts';
 import { recordLimit } from '../../unsimulated.ts';
 import { MAX_WORDS } from '../parse/brace-expansion.ts';
 import { ShellError } from '../errors.ts';
@@ -19,7 +18,7 @@ const DEFAULT_IFS = ' \t\n';
 export function* expandFields(shell: Shell, words: readonly Word[]): Task<Bytes[]> {
   const texts: Bytes[] = [];
   for (const word of words) {
-    if (word.hasTooManyWords === true && hasSizeLimits(shell.process.system))
+    if (word.hasTooManyWords === true)
       throw new ShellError(recordLimit(shell.process, `a brace expansion of more than ${MAX_WORDS} words`), 1);
     if (word.literal !== undefined) texts.push(word.literal);
     else if (word.isAssignment) texts.push(yield* expandText(shell, word));

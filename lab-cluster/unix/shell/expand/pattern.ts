@@ -109,7 +109,7 @@ function reachGroup(operator: string, choices: readonly (readonly Token[])[], te
   if (operator === '@') return union(once(starts));
   if (operator === '?') return union([...starts, ...once(starts)]);
   const found = new Set(operator === '*' ? starts : []);
-  for (let from = starts; from.length > 0; ) {
+  for (let from = starts; from.length > 0;) {
     from = union(once(from)).filter((position) => !found.has(position));
     for (const position of from) found.add(position);
   }

@@ -38,9 +38,7 @@ export class EditorMemory {
 
 /** Some keys continue what the key before them did. */
 type LastKey =
-  | { readonly did: 'cut' | 'yank' }
-  | { readonly did: 'last argument'; readonly line: number; readonly added: Bytes }
-  | undefined;
+  { readonly did: 'cut' | 'yank' } | { readonly did: 'last argument'; readonly line: number; readonly added: Bytes } | undefined;
 
 const BELL = '\x07';
 

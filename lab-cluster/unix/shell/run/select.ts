@@ -13,7 +13,7 @@ export function* runSelect(
 ): Task<number> {
   let status = 0;
   const menu = words.map((word, index) => `${index + 1}) ${word}\n`).join('');
-  for (let isShown = false; ; ) {
+  for (let isShown = false; ;) {
     if (!isShown) yield* shell.process.complain(menu);
     isShown = true;
     yield* shell.process.complain(shell.variables.get('PS3') ?? '#? ');

@@ -54,7 +54,7 @@ export function ignoringCase(set: ByteSet): ByteSet {
 /** The set in the syntax that JavaScript's regular expressions and RE2 share. */
 export function sourceOf(set: ByteSet): string {
   const ranges: string[] = [];
-  for (let from = set.indexOf(1); from !== -1; ) {
+  for (let from = set.indexOf(1); from !== -1;) {
     const end = set.indexOf(0, from);
     const to = end === -1 ? 255 : end - 1;
     ranges.push(from === to ? escapeByte(from) : `${escapeByte(from)}-${escapeByte(to)}`);

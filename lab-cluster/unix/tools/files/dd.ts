@@ -8,7 +8,6 @@ import { defineTool } from '../../tool.ts';
 import { readBytes } from '../shared/open-input.ts';
 import { PLAIN_ARGUMENTS } from '../shared/plain-arguments.ts';
 import { gnuSize, humanSize } from '../shared/sizes.ts';
-import { hasSizeLimits } from '../../size-limits.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   '': 1,
@@ -25,7 +24,6 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 /** Simplified: a larger block counts as memory, but only this much of it is copied. That is already too much for a file. */
 const MAX_BLOCK = 257 * 1024 * 1024;
-const EARLIER_MAX_BLOCK = 64 * 1024 * 1024;
 const NAMES = ['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'iflag', 'oflag', 'status'];
 
 export const dd = defineTool({
@@ -42,8 +40,7 @@ export const dd = defineTool({
         return value;
       };
       const flags = new Set(['conv', 'iflag', 'oflag'].flatMap((name) => settings.get(name)?.split(',') ?? []));
-      const maxBlock = hasSizeLimits(io.process.system) ? MAX_BLOCK : EARLIER_MAX_BLOCK;
-      const blockBytes = Math.min(maxBlock, number('bs', number('ibs', 512)));
+      const blockBytes = Math.min(MAX_BLOCK, number('bs', number('ibs', 512)));
       if (blockBytes === 0) throw new ToolFailure('number 0 is not in 1..9223372036854775807 range');
       yield* io.process.useMemory(number('bs', number('ibs', 512)));
       const inBytes = flags.has('count_bytes');
@@ -56,7 +53,7 @@ export const dd = defineTool({
       const startUs = io.process.system.clock.nowUs;
       const total = { whole: 0, partial: 0, bytes: 0 };
       let out = recordsOf(total);
-      for (let left = inBytes ? count : count * blockBytes; left > 0; ) {
+      for (let left = inBytes ? count : count * blockBytes; left > 0;) {
         const wanted = Math.min(left, blockBytes);
         let block = yield* readBytes(io, input, wanted);
         while (flags.has('fullblock') && block !== '' && block.length < wanted) {
@@ -70,7 +67,7 @@ export const dd = defineTool({
         left -= flags.has('fullblock') || inBytes ? block.length : blockBytes;
         if (flags.has('sync')) block = block.padEnd(blockBytes, '\0');
         const written = yield* output.write(block);
-        if (!written.ok && written.error === 'EFBIG' && io.process.system.isCorrected('DdNamesFileLimit')) {
+        if (!written.ok && written.error === 'EFBIG') {
           yield* io.process.notSimulated({ only: 'files of up to 256 MiB. Write several files, or a smaller one.' }, 'dd: ');
           return 1;
         }
@@ -134,7 +131,7 @@ function* skip(input: OpenFile, bytes: number): Task<void> {
     if (bytes > 0) input.seek(bytes);
     return;
   }
-  for (let left = bytes; left > 0; ) {
+  for (let left = bytes; left > 0;) {
     const skipped = yield* input.read(Math.min(left, 65_536));
     if (skipped === '') return;
     left -= skipped.length;

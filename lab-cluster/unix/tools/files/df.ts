@@ -45,10 +45,9 @@ export const df = defineTool({
           ? '     Size      Used Available Use%'
           : `${unitName.padStart(options.has('P') ? 11 : 9)}      Used Available ${options.has('P') ? 'Capacity' : 'Use%'}`;
         io.print(`Filesystem          ${type('Type')} ${columns} Mounted on\n`);
-        for (const { source, sizeBytes, usedBytes, path, type: name } of mounts) {
-          const free = Math.max(0, sizeBytes - usedBytes);
-          const percent = sizeBytes === 0 ? 0 : Math.ceil((usedBytes * 100) / sizeBytes);
-          const numbers = [sizeBytes, usedBytes, free].map((bytes) => size(bytes).padStart(9)).join(' ');
+        for (const { source, sizeBytes, usedBytes, freeBytes, path, type: name } of mounts) {
+          const percent = sizeBytes === 0 ? 0 : Math.ceil((usedBytes * 100) / (usedBytes + freeBytes));
+          const numbers = [sizeBytes, usedBytes, freeBytes].map((bytes) => size(bytes).padStart(9)).join(' ');
           io.print(`${source.padEnd(20)}${type(name)} ${numbers} ${String(percent).padStart(3)}% ${path}\n`);
         }
         yield* noteSizeLimit(io, mounts);

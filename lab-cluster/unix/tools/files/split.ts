@@ -19,7 +19,7 @@ export const split = defineTool({
     *run(io, options) {
       const [path = '-', prefix = 'x'] = options.operands;
       const suffixLength = Number(options.value('a') ?? 2);
-      checkWidth(io.process.system, suffixLength);
+      checkWidth(suffixLength);
       const bytes = options.value('b');
       const lines = parseSize(options.value('l') ?? '1000', io.isGnu);
       const input = io.open(path);

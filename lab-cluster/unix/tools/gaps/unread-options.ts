@@ -1,9 +1,8 @@
 // Some programs and builtins pick out the options that they know, and would skip the others or take them for operands. Those get a note.
-import { noteOnIgnored } from '../../../base/text/commands/ignored-note.ts';
 import type { Task } from '../../../base/sim/sim.ts';
 import type { Bytes, Process } from '../../program.ts';
 import type { Tool } from '../../tool.ts';
-import { noteIgnored, noteOnUnlisted } from '../../unsimulated.ts';
+import { noteIgnored, noteOnUnlisted, skippedOptionsFact } from '../../unsimulated.ts';
 import { skippedOptions, skipsOptions } from '../../../base/text/commands/server-options.ts';
 
 /** The names, and a pattern for the options that work, or that would change nothing here. It has one dash less than they have. */
@@ -88,7 +87,7 @@ export function withSkippedOptions(server: Tool): Tool {
     *run(process) {
       const skipped = skippedOptions(name, process.argv.slice(1));
       if (process.isOfSession) yield* noteIgnored(process, skipped);
-      else if (skipped.length > 0) process.record({ type: 'options', text: noteOnIgnored(name, skipped) });
+      else if (skipped.length > 0) process.record(skippedOptionsFact(name, skipped));
       return yield* server.run(process);
     },
   };

@@ -87,7 +87,7 @@ function* wantedMounts(io: ToolIo, options: Options): Task<readonly MountFacts[]
 function totalOf(mounts: readonly MountFacts[]): MountFacts {
   const sum = (of: (mount: MountFacts) => number): number => mounts.reduce((total, mount) => total + of(mount), 0);
   const sizes = { sizeBytes: sum(({ sizeBytes }) => sizeBytes), usedBytes: sum(({ usedBytes }) => usedBytes) };
-  return { ...sizes, source: 'total', path: '-', type: '-', device: 0, isReadOnly: false };
+  return { ...sizes, freeBytes: sum(({ freeBytes }) => freeBytes), source: 'total', path: '-', type: '-', device: 0, isReadOnly: false };
 }
 
 function columnsOf(options: Options): readonly Column[] {
@@ -95,8 +95,8 @@ function columnsOf(options: Options): readonly Column[] {
   const isPortable = options.has('P');
   const unit = unitOf(options);
   const size = (bytes: number): Bytes => (isHuman ? gnuSize(bytes, options.has('H') ? 1000 : 1024) : String(Math.ceil(bytes / unit.bytes)));
-  const free = ({ sizeBytes, usedBytes }: MountFacts): number => Math.max(0, sizeBytes - usedBytes);
-  const percent = ({ sizeBytes, usedBytes }: MountFacts): Bytes => (sizeBytes === 0 ? '-' : `${Math.ceil((usedBytes * 100) / sizeBytes)}%`);
+  const percent = ({ sizeBytes, usedBytes, freeBytes }: MountFacts): Bytes =>
+    sizeBytes === 0 ? '-' : `${Math.ceil((usedBytes * 100) / (usedBytes + freeBytes))}%`;
   const inodes = (bytes: number): number => Math.ceil(bytes / BYTES_PER_INODE);
   const count = (number: number): Bytes => (isHuman ? gnuSize(number) : String(number));
   const numbers: readonly Column[] = options.has('i')
@@ -113,7 +113,7 @@ function columnsOf(options: Options): readonly Column[] {
           value: (mount) => size(mount.sizeBytes),
         },
         { header: 'Used', minWidth: 5, value: (mount) => size(mount.usedBytes) },
-        { header: isHuman ? 'Avail' : 'Available', minWidth: 5, value: (mount) => size(free(mount)) },
+        { header: isHuman ? 'Avail' : 'Available', minWidth: 5, value: (mount) => size(mount.freeBytes) },
         { header: isPortable ? 'Capacity' : 'Use%', minWidth: 4, value: percent },
       ];
   return [

@@ -43,7 +43,7 @@ export function perlPattern(pattern: Bytes, { ignoreCase, wholeWords, wholeLines
   const find = (line: Bytes, from: number): Range | undefined => {
     if (lineRules.some((rule) => rule.regex.matcher(line).find() !== rule.isWanted)) return undefined;
     const matcher = regex.matcher(line);
-    for (let at = from; at <= line.length && matcher.find(at); ) {
+    for (let at = from; at <= line.length && matcher.find(at);) {
       const [start, end] = [matcher.start('match__'), matcher.end('match__')];
       const isForbidden =
         start < from ||
@@ -63,7 +63,7 @@ export function perlPattern(pattern: Bytes, { ignoreCase, wholeWords, wholeLines
 
 function allRanges(line: Bytes, find: (line: Bytes, from: number) => Range | undefined): readonly Range[] {
   const ranges: Range[] = [];
-  for (let at = 0; at <= line.length; ) {
+  for (let at = 0; at <= line.length;) {
     const found = find(line, at);
     if (found === undefined) break;
     if (found.end > found.start) ranges.push(found);

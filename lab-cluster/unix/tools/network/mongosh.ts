@@ -22,6 +22,8 @@ const long = {
   username: 'u',
   version: 'V',
 };
+/** `mongodb://user:password@host:port/database`. All but the host may be left out. */
+const ADDRESS = /^(?:mongodb(?:\+srv)?:\/\/)?(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?[^/?]*(?:\/([\w-]*))?/;
 /** Its own commands, in the language of the server. */
 const COMMANDS: Readonly<Record<string, string>> = {
   'show collections': 'db.getCollectionNames()',
@@ -42,7 +44,8 @@ export const mongosh = defineTool({
     const paths = [...options.operands];
     const operand = /\.(?:js|mongodb)$/.test(paths[0] ?? '') ? '' : (paths.shift() ?? '');
     paths.push(...options.values('f'));
-    const url = /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?[^/?]*(?:\/([\w-]*))?/.exec(operand) ?? [];
+    // A word without a dot, colon or slash is the name of a database.
+    const url = (/[.:/]/.test(operand) && ADDRESS.exec(operand)) || [];
     const [givenHost = '127.0.0.1', givenPort] = (options.value('h') ?? url[3] ?? '127.0.0.1').split(':');
     const port = Number(options.value('P') ?? givenPort ?? url[4] ?? MONGO_PORT);
     const found = yield* resolveHost(process, givenHost);

@@ -60,11 +60,10 @@ export const pgIsReady = defineTool({
   names: ['pg_isready'],
   folder: '/usr/bin',
   *run(process) {
-    const isCorrected = process.system.isCorrected('PgIsReadyArguments');
     const written = parseOptions(process.argv, { letters: 'h:p:U:d:t:q', long: { ...long, timeout: 't' } });
-    const options = isCorrected ? withoutEmptyValues(written) : written;
+    const options = withoutEmptyValues(written);
     const [surplus] = options.operands;
-    if (isCorrected && surplus !== undefined) {
+    if (surplus !== undefined) {
       yield* process.complain(`pg_isready: error: too many command-line arguments (first is "${surplus}")\n`);
       return 3;
     }
@@ -249,7 +248,7 @@ const NUMBER_TYPES: ReadonlySet<number> = new Set([20, 21, 23, 700, 701, 1700]);
 
 function columnsOf(body: Bytes): readonly PsqlColumn[] {
   const columns: PsqlColumn[] = [];
-  for (let at = 2; at < body.length; ) {
+  for (let at = 2; at < body.length;) {
     const end = body.indexOf('\0', at);
     columns.push({ name: body.slice(at, end), isNumber: NUMBER_TYPES.has(numberOf(body.slice(end + 7, end + 11), 'big')) });
     at = end + 19;
@@ -259,7 +258,7 @@ function columnsOf(body: Bytes): readonly PsqlColumn[] {
 
 function cellsOf(body: Bytes): readonly (Bytes | null)[] {
   const cells: (Bytes | null)[] = [];
-  for (let at = 2; at < body.length; ) {
+  for (let at = 2; at < body.length;) {
     const length = numberOf(body.slice(at, at + 4), 'big') | 0;
     cells.push(length < 0 ? null : body.slice(at + 4, at + 4 + length));
     at += 4 + Math.max(0, length);

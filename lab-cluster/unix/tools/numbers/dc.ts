@@ -75,7 +75,7 @@ class DcRun {
 
   *run(source: Bytes, depth: number): Task<void> {
     if (depth > MAX_DEPTH) throw new ToolFailure('macros call each other too often');
-    for (let at = 0; at < source.length && !this.hasEnded; ) {
+    for (let at = 0; at < source.length && !this.hasEnded;) {
       if (source[at] === '[') {
         const end = endOfText(source, at);
         this.#stack.push(source.slice(at + 1, end));
@@ -103,7 +103,7 @@ class DcRun {
     const operate = operators[word];
     if (operate !== undefined) {
       const [b, a] = [this.#popNumber(), this.#popNumber()];
-      checkOperation(this.#io.process.system, word, a, b);
+      checkOperation(word, a, b);
       const result = operate(a, b, this.#scale);
       if (result === undefined) throw new ToolFailure('divide by zero');
       this.#stack.push(result);
@@ -149,7 +149,7 @@ class DcRun {
         break;
       case 'k':
         this.#scale = toInteger(this.#popNumber());
-        checkScale(this.#io.process.system, this.#scale);
+        checkScale(this.#scale);
         break;
       case 'i':
         this.#inputBase = toInteger(this.#popNumber());
@@ -171,7 +171,7 @@ class DcRun {
   #calculate(word: string): void {
     if (word === 'v') {
       const value = this.#popNumber();
-      checkRoot(this.#io.process.system, value);
+      checkRoot(value);
       const root = squareRoot(value, this.#scale);
       if (root === undefined) throw new ToolFailure('negative number');
       this.#stack.push(root);
@@ -183,7 +183,7 @@ class DcRun {
     } else if (word === '|') {
       const [modulus, exponent, base] = [this.#popNumber(), this.#popNumber(), this.#popNumber()];
       if (modulus.units === 0n) throw new ToolFailure('divide by zero');
-      checkModularPower(this.#io.process.system, exponent, modulus);
+      checkModularPower(exponent, modulus);
       this.#stack.push(whole(modularPower(base.units, exponent.units, modulus.units)));
     } else throw new ToolFailure(`bad token at '${word}'`);
   }
@@ -220,7 +220,7 @@ class DcRun {
   }
 
   #text(value: Decimal | Bytes): Bytes {
-    return typeof value === 'string' ? value : printChecked(this.#io.process.system, value, this.#outputBase);
+    return typeof value === 'string' ? value : printChecked(value, this.#outputBase);
   }
 }
 

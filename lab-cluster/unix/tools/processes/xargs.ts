@@ -53,7 +53,7 @@ function* commandLines(command: readonly Bytes[], text: Bytes, options: Options)
   const most = parseCount(options.value('n') ?? '32768', 1);
   const maxBytes = Math.min(MAX_BYTES, parseCount(options.value('s') ?? String(MAX_BYTES), 1));
   const fixed = command.reduce((sum, word) => sum + word.length + 1, 0);
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const from = at;
     for (let size = fixed; at < words.length && at - from < most; at++) {
       size += (words[at] ?? '').length + 1;

@@ -146,7 +146,7 @@ export const packageManagers = defineTool({
     const packages = given.map((text) => ({ text, name: text.replace(/[=:@<>~].*$/, '') }));
     const unknown = packages.filter((found) => !Object.hasOwn(PACKAGES, found.name) && !WITHOUT_PROGRAMS.includes(found.name));
     const canGoOn = packages.some((found) => Object.hasOwn(PACKAGES, found.name)) && unknown.every((found) => isRealPackage(found.name));
-    if (unknown.length > 0 && !(canGoOn && process.system.isCorrected('UnsimulatedPackages'))) {
+    if (unknown.length > 0 && !canGoOn) {
       for (const found of unknown) yield* process.complain(words.unknown(found.text) + noteOnPackage(process, found.name));
       for (const found of unknown) recordLimit(process, `the package ${found.name}`);
       return words.unknownCode;

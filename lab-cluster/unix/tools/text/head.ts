@@ -44,7 +44,7 @@ function readAmount(unit: Amount['unit'], text: Bytes, isGnu: boolean): Amount {
 
 function* printFirst(io: ToolIo, file: OpenFile, { unit, count }: Amount): Task<void> {
   if (unit === 'bytes') {
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       const bytes = yield* io.read(file, Math.min(left, 65_536));
       if (bytes === '') return;
       io.print(bytes);

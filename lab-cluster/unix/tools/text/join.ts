@@ -24,7 +24,7 @@ export const join = defineTool({
       const print = rowPrinter(io, options);
       const wanted = (file: string): boolean => options.values('a').includes(file) || options.values('v').includes(file);
       const isJoined = !options.has('v');
-      for (let [l, r] = [0, 0]; l < left.length || r < right.length; ) {
+      for (let [l, r] = [0, 0]; l < left.length || r < right.length;) {
         const [a, b] = [left[l], right[r]];
         if (b === undefined || (a !== undefined && a.key < b.key)) {
           if (a !== undefined && wanted('1')) print(a, undefined);

@@ -30,7 +30,7 @@ const run = textTool({
       }
       return 0;
     }
-    for (let hasLines = true; hasLines; ) {
+    for (let hasLines = true; hasLines;) {
       hasLines = false;
       let used = 0;
       for (const [index, file] of files.entries()) {

@@ -1,7 +1,6 @@
 // printf: formats its arguments.
 import { printf as formatAll } from '../../shell/builtins/printf.ts';
 import { defineTool } from '../../tool.ts';
-import { hasSizeLimits } from '../../size-limits.ts';
 
 export const printf = defineTool({
   names: ['printf'],
@@ -12,7 +11,7 @@ export const printf = defineTool({
       return 1;
     }
     const { output, errors, status, limit } = formatAll(format, args);
-    if (limit !== undefined && hasSizeLimits(process.system)) {
+    if (limit !== undefined) {
       yield* process.notSimulated(limit, 'printf: ');
       return 1;
     }

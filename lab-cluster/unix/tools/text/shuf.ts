@@ -7,7 +7,7 @@ import type { Options } from '../../text/options.ts';
 import { ToolFailure, UsageFailure } from '../../text/tool-failure.ts';
 import { textTool, type ToolIo } from '../../text/tool-io.ts';
 import { defineTool } from '../../tool.ts';
-import { checkLines, hasSizeLimits } from '../../size-limits.ts';
+import { checkLines } from '../../size-limits.ts';
 
 type Lines = Pick<readonly Bytes[], 'length' | 'at'>;
 
@@ -22,7 +22,7 @@ const run = textTool({
     const range = options.value('i');
     const lines = range === undefined ? yield* readLines(io, options) : numbersIn(range);
     const count = Math.min(lines.length, parseCount(options.value('n') ?? '2147483647'));
-    checkLines(io.process.system, count);
+    checkLines(count);
     const picked: Bytes[] = [];
     // Only the lines that have changed places are stored, so a range can be of any size.
     const moved = new Map<number, number>();
@@ -53,14 +53,9 @@ function numbersIn(range: Bytes): Lines {
 function* readLines(io: ToolIo, options: Options): Task<Lines> {
   const { operands } = options;
   const lines: Bytes[] = [];
-  if (options.has('e')) {
-    if (hasSizeLimits(io.process.system)) return operands;
-    // With very many operands, this overflows the stack. The histories of earlier generations must replay that.
-    lines.push(...operands);
-    return lines;
-  }
+  if (options.has('e')) return operands;
   if (operands.length > 1) throw new UsageFailure('');
   const reader = io.lines(io.openOrFail(operands[0] ?? '-'), options.has('z') ? '\0' : '\n');
-  for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) checkLines(io.process.system, lines.push(line));
+  for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) checkLines(lines.push(line));
   return lines;
 }

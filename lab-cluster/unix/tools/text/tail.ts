@@ -76,7 +76,7 @@ function* printFrom(io: ToolIo, file: OpenFile, { unit, count }: Amount): Task<v
       left -= skipped;
       bytes = bytes.slice(skipped);
     }
-    for (; unit === 'lines' && left > 0 && bytes !== ''; ) {
+    for (; unit === 'lines' && left > 0 && bytes !== '';) {
       const end = bytes.indexOf('\n');
       if (end !== -1) left -= 1;
       bytes = end === -1 ? '' : bytes.slice(end + 1);
@@ -103,7 +103,7 @@ function* printLast(io: ToolIo, file: OpenFile, { unit, count }: Amount): Task<v
   for (; ; at++) {
     const line = yield* lines.next();
     if (line === undefined) break;
-    checkLines(io.process.system, kept.length);
+    checkLines(kept.length);
     if (count > 0) kept[at % count] = lines.hadSeparator ? `${line}\n` : line;
   }
   const start = Math.max(0, at - count);

@@ -11,10 +11,10 @@ const run = textTool({
     const { process } = io;
     if (options.has('i')) process.onSignal('INT', 'ignore');
     const appends = options.has('a');
-    const files: OpenFile[] = [];
+    const files = new Set<readonly [path: string, file: OpenFile]>();
     for (const path of options.operands) {
       const file = process.files.open(path, { write: true, create: true, append: appends, truncate: !appends });
-      if (file.ok) files.push(file.value);
+      if (file.ok) files.add([path, file.value]);
       else {
         io.hasFailed = true;
         yield* io.complain(`${path}: ${errorText(file.error)}`);
@@ -24,9 +24,13 @@ const run = textTool({
       const bytes = yield* process.read();
       if (bytes === '') break;
       yield* process.print(bytes);
-      for (const file of files) {
+      for (const output of files) {
+        const [path, file] = output;
         const written = yield* file.write(bytes);
-        if (!written.ok) io.hasFailed = true;
+        if (written.ok) continue;
+        io.hasFailed = true;
+        files.delete(output);
+        yield* io.complain(`${path}: ${errorText(written.error)}`);
       }
     }
     return Number(io.hasFailed);

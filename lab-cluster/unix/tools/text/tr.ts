@@ -72,7 +72,7 @@ const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f',
 /** Expands escapes, ranges and classes: `a-c[:digit:]\n`. */
 function expandSet(text: Bytes): readonly string[] {
   const bytes: string[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const [className, name = ''] = /^\[:(\w+):\]/.exec(text.slice(at, at + 20)) ?? [];
     const set = byteClass(name);
     if (className !== undefined && set !== undefined) {

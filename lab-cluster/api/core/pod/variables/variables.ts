@@ -28,9 +28,7 @@ export type PodEntry = { readonly path: Path; readonly name: string } & (
 
 /** An item of `envFrom` or `env`. Its `path` starts at the container. */
 export type VariableEntry =
-  | DataEntry
-  | PodEntry
-  | { readonly type: 'text'; readonly path: Path; readonly name: string; readonly text: string };
+  DataEntry | PodEntry | { readonly type: 'text'; readonly path: Path; readonly name: string; readonly text: string };
 
 export interface ExpandedText {
   readonly text: string;

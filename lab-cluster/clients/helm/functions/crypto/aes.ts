@@ -40,7 +40,7 @@ export function decryptCbc(key: Uint8Array, sealed: Uint8Array): Uint8Array {
 
 function roundKeys(key: Uint8Array): readonly Block[] {
   const bytes = [...key];
-  for (let constant = 1; bytes.length < (ROUNDS + 1) * BLOCK_SIZE; ) {
+  for (let constant = 1; bytes.length < (ROUNDS + 1) * BLOCK_SIZE;) {
     let word: Block = bytes.slice(-4);
     if (bytes.length % 16 === 0) word = substituted(word, 'forward');
     if (bytes.length % 32 === 0) {

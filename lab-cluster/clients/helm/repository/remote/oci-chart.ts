@@ -82,7 +82,7 @@ export class OciChart {
   *#tags(): Fetching<readonly string[]> {
     const pages: unknown[] = [];
     const first = this.#urlOf('tags/list');
-    for (let url = first; pages.length < MAX_PAGES; ) {
+    for (let url = first; pages.length < MAX_PAGES;) {
       const { status, body, headers } = yield* this.#get(url);
       if (status === 404) failWithStatus(url, status);
       pages.push(valueAt(jsonIn(body), ['tags']));

@@ -14,7 +14,7 @@ import type { SourceFiles } from '../../../rendering/rendering.ts';
 import type { RemotePlace } from '../context.ts';
 import { pathIn } from '../reading/folder.ts';
 
-type Finder = (place: string, system: Process['system']) => string | undefined;
+type Finder = (place: string) => string | undefined;
 /** Loads the manifests that the simulated internet has. */
 export type StandIns = () => { readonly find: Finder; readonly findOverlay: Finder };
 
@@ -81,7 +81,7 @@ export class RemoteFiles {
 
   /** A text says why it failed. */
   *#fetch(url: string): Task<RemotePlace | string> {
-    const standIn = /^https?:/.test(url) ? this.#standIns().find(url, this.#process.system) : undefined;
+    const standIn = /^https?:/.test(url) ? this.#standIns().find(url) : undefined;
     if (standIn !== undefined) return this.#addFile(toBytes(standIn));
     const address = parseGitHubAddress(url);
     if (address !== undefined && !(/^https?:/.test(url) && GITHUB_FILE.test(address.path))) return yield* this.#fetchFolder(address);
@@ -95,7 +95,7 @@ export class RemoteFiles {
   *#fetchFolder(address: GitHubAddress): Task<RemotePlace | string> {
     const { repository, ref, path } = address;
     if (path.split('/').includes('..')) return 'url path exits repo';
-    const standIn = this.#standIns().findOverlay(`${repository}/${path}`, this.#process.system);
+    const standIn = this.#standIns().findOverlay(`${repository}/${path}`);
     if (standIn !== undefined) {
       const root = this.#add(new Map([file('kustomization.yaml', 'resources: [all.yaml]'), file('all.yaml', toBytes(standIn))]));
       return { root, path: root };

@@ -8,7 +8,6 @@ import { cgroupsPathOf } from '../../runtime/isolation/control-group.ts';
 import { seccompProfileOf } from '../../runtime/isolation/seccomp.ts';
 import { runtimeOf } from '../../runtime/products/registry.ts';
 import type { Call } from '../node-tool.ts';
-import { isCorrected } from '../../../../api/shared/releases/generations.ts';
 import { containerIsolation } from '../../runtime/isolation/container-isolation.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -69,10 +68,10 @@ export function containerInfo(call: Call, container: ContainerRecord): object {
 }
 
 /** A container joins the namespaces of its pod through the pause process. Those of the node are not listed. */
-function fencesOf({ sim, machine }: Call, container: ContainerRecord): Record<'process' | 'linux', object> | undefined {
+function fencesOf({ machine }: Call, container: ContainerRecord): Record<'process' | 'linux', object> | undefined {
   const { id, config } = container;
   const sandbox = containerTable(machine).sandboxes.get(container.sandboxId);
-  if (sandbox === undefined || !isCorrected(sim, 'ContainerProcesses')) return undefined;
+  if (sandbox === undefined) return undefined;
   const { owners, capabilities } = containerIsolation(runtimeOf(machine), sandbox, config, id);
   const names = capabilities.map((name) => `CAP_${name}`);
   const namespaces = Object.entries(owners).flatMap(([name, owner]) => {
@@ -110,7 +109,7 @@ export function sandboxInfo(call: Call, sandbox: CriSandbox): object {
     pid,
     runtimeType: runtimeTypeOf(call, sandbox),
     runtimeSpec: {
-      ...(isCorrected(call.sim, 'ContainerProcesses') && { process: { args: ['/pause'] } }),
+      process: { args: ['/pause'] },
       linux: { cgroupsPath: cgroupsPathOf(runtimeOf(call.machine), config, id), namespaces },
     },
   };

@@ -74,7 +74,7 @@ export interface ImageData {
   readonly versionFile: string | undefined;
   /** Files that the program creates in the folder, with rights for their owner alone. */
   readonly privateFiles: readonly string[];
-  /** Earlier releases of kubelab kept the data of all versions in this folder. */
+  /** Only `migrations/data-folders.ts` uses it. */
   readonly earlierFolder: string | undefined;
 }
 
@@ -118,6 +118,8 @@ export interface MountFacts {
   exists(path: string): boolean | undefined;
   /** Empty if the file is missing. Undefined: unknown. */
   read(path: string): string | undefined;
+  /** The paths that may be files of a ConfigMap or Secret. Empty for other volumes. */
+  filePaths(): readonly string[];
   dataAt(path: string): DataFacts;
 }
 

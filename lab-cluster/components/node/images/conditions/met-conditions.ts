@@ -1,10 +1,12 @@
 // Decides which start conditions of an image hold for a container. The container runtime and the checks of manifests both use it.
+import { earlierDataFolder } from '../../../../migrations/data-folders.ts';
 import { capabilityNames } from '../../../../unix/system/capabilities.ts';
 import { isOpenedFor } from '../built/built-definition.ts';
 import { isWithin } from '../configured-by.ts';
 import type { ImageDefinition } from '../image-definition.ts';
 import { isBefore, isInRange, knownVersion, versionOf } from '../versions.ts';
 import type { ConditionTests, DataFacts, MetCondition, MountFacts, StartFacts, Truth } from './condition-types.ts';
+import { optionsInFiles } from './option-files.ts';
 import { holderOf, resolvePath } from './start-paths.ts';
 
 /** A Java program needs some memory besides its heap. */
@@ -95,9 +97,8 @@ class Trial {
     const path = resolvePath('{data}', image, facts);
     if (path === undefined) return yield undefined;
     const data = this.#mountOf(path)?.dataAt(path) ?? NEW_FOLDER;
-    const earlier = image.data?.earlierFolder;
-    const old = earlier === undefined ? undefined : this.#mountOf(earlier)?.dataAt(earlier);
-    if (state === 'new') yield !(old?.isNew === false && old.version === undefined) && data.isNew;
+    const namesIn = (folder: string): readonly string[] => this.#mountOf(folder)?.dataAt(folder).names ?? [];
+    if (state === 'new') yield earlierDataFolder(image, namesIn) === undefined && data.isNew;
     if (state === 'locked') yield data.isLocked;
     if (dataHas.length > 0)
       yield this.#note(
@@ -127,7 +128,9 @@ class Trial {
   }
 
   #hasOption(patterns: readonly string[]): boolean {
-    const word = this.#facts.options.find((each) => matchesOption(each, patterns));
+    const { optionFiles = [] } = this.#image;
+    const inFiles = optionFiles.length === 0 ? [] : optionsInFiles(this.#facts.mounts, (path) => matchesAny(path, optionFiles));
+    const word = [...this.#facts.options, ...inFiles].find((each) => matchesOption(each, patterns));
     return this.#note('word', word?.replace(/^--/, '')) && this.#note('option', word?.replace(/[= ].*/s, ''));
   }
 

@@ -7,10 +7,11 @@ import { filesOf } from '../../../../unix/files/volume-files.ts';
 import { CONFIGURATION_FILE, hostFiles } from '../../pod-volumes.ts';
 
 const KIND = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
+const CLIENT_CA = 'authentication: { x509: { clientCAFile: /etc/kubernetes/pki/ca.crt } }\n';
 
-function configure(lab: PodLab, text: string): PodLab {
+function configure(lab: PodLab, text: string, authentication = CLIENT_CA): PodLab {
   for (const machine of lab.cluster.parts.machines.workers)
-    filesOf(hostFiles(machine), { nowS: 0 }).writeFile(CONFIGURATION_FILE, KIND + text);
+    filesOf(hostFiles(machine), { nowS: 0 }).writeFile(CONFIGURATION_FILE, KIND + authentication + text);
   lab.cluster.apply({ type: 'kill', process: 'kubelet/node-1' });
   lab.cluster.apply({ type: 'restart', process: 'kubelet/node-1' });
   lab.wait(5);
@@ -54,6 +55,14 @@ test('new pods get the DNS server, the domain and the sysctls that the kubelet a
     'search default.svc.lab.example svc.lab.example lab.example\nnameserver 169.254.20.10\noptions ndots:5\n',
   );
   expect(lab.pod('other').status.reason).toBe('SysctlForbidden');
+});
+
+test('a kubelet rejects the API server until its file names a client CA', () => {
+  const lab = new PodLab({ addons: false, seed: 3, workers: 1 });
+  lab.createPod('shell', { command: ['sleep', '999'] });
+  lab.wait(10);
+  expect(configure(lab, '', '').exec('shell', ['echo', 'inside'])).not.toContain('inside');
+  expect(configure(lab, '').exec('shell', ['echo', 'inside'])).toBe('inside\n');
 });
 
 test('nodeStatusUpdateFrequency sets how often the kubelet reports its status', () => {

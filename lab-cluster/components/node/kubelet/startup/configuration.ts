@@ -6,7 +6,6 @@ import { featureGatesProblem, gateNotes } from '../../../client/settings/feature
 import { decodeConfiguration, type Decoded, fieldAt, type Fields } from '../../component-configuration.ts';
 import { defaultSettings, durationUs, type KubeletConfiguration } from '../settings.ts';
 import type { CommandLine } from './command-line.ts';
-import { CLIENT_CA_FILE } from './installed-configuration.ts';
 import { validationProblem } from './settings-rules.ts';
 import { kubeletFormat } from './tables.ts';
 
@@ -118,8 +117,7 @@ function withDefaults(fields: Fields): KubeletConfiguration {
     Object.entries(fields).filter(([name]) => Object.hasOwn(defaultSettings, name)),
   );
   const { nodeStatusUpdateFrequency: update, evictionHard, mergeDefaultEvictionSettings } = given;
-  // Simplified: a file without the section, as earlier releases installed it, trusts the cluster's authority.
-  const authority = fields['authentication'] === undefined ? CLIENT_CA_FILE : fieldAt(fields, 'authentication.x509.clientCAFile');
+  const authority = fieldAt(fields, 'authentication.x509.clientCAFile');
   return {
     ...defaultSettings,
     ...(update === undefined ? {} : { nodeStatusReportFrequency: update }),

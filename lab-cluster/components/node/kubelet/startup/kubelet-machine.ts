@@ -48,7 +48,7 @@ function installedText(machine: Machine): string {
 }
 
 export function kubeletFiles(machine: Machine): InstalledFiles {
-  return { [CONFIGURATION_FILE]: { content: () => installedText(machine), isInEarlierSaves: true } };
+  return { [CONFIGURATION_FILE]: { content: () => installedText(machine) } };
 }
 
 /** Returns false if the file is as on a new machine. */

@@ -1,9 +1,11 @@
 // The file in which a data folder remembers its first start: the version of the program, and the variables that count only then.
 // Simplified: real programs keep both in their own formats.
 import { isPlainObject } from '../../../../api/shared/object/plain-object.ts';
+import { settingsForEarlierData } from '../../../../migrations/data-folders.ts';
 import { toBytes, toText } from '../../../../unix/bytes.ts';
 import type { Files } from '../../../../unix/files/files.ts';
-import type { Process } from '../../../../unix/program.ts';
+import type { Bytes, Process } from '../../../../unix/program.ts';
+import type { ImageData } from '../../images/conditions/condition-types.ts';
 import { resolvePath } from '../../images/conditions/start-paths.ts';
 import type { ImageDefinition } from '../../images/image-definition.ts';
 import { makeFolders } from '../../make-folders.ts';
@@ -31,7 +33,7 @@ export function writeFirstStart(files: Files, folder: string, first: FirstStart)
   files.writeFile(toBytes(`${folder}/${FILE}`), toBytes(JSON.stringify(first)));
 }
 
-/** Whether a simulated server has used the folder. Those of earlier releases left only their tables or documents. */
+/** Whether a simulated server has used the folder. */
 export function isSetUp(files: Files, folder: string): boolean {
   return namesIn(files, folder).some((name) => /^kubelab-\w+\.json$/.test(name));
 }
@@ -41,16 +43,19 @@ export function namesIn(files: Files, folder: string): readonly string[] {
   return names.ok ? names.value.map(toText) : [];
 }
 
-/** Gives a server the variables of the first start on its data folder, in place of those of its pod. */
-export function restoreFirstStart({ files, environment, argv, folder: workingDir }: Process, image: ImageDefinition): void {
-  const { data } = image;
-  if (data === undefined) return;
+/** Prepares the data folder of a server, and changes its variables to fit the data there. Returns further options for the server. */
+export function openDataFolder(process: Process, image: ImageDefinition): readonly Bytes[] {
+  const { files, environment, argv, folder: workingDir } = process;
   const variable = (name: string): string => toText(environment.get(name) ?? '');
   const folder = resolvePath('{data}', image, { options: argv.map(toText), variable, workingDir });
-  if (folder === undefined) return;
-  const { earlierFolder } = data;
-  if (earlierFolder !== undefined && !isSetUp(files, folder) && isSetUp(files, earlierFolder) && !readFirstStart(files, earlierFolder))
-    for (const [name] of data.folder.matchAll(/\b[A-Z][A-Z_]+\b/g)) environment.set(name, toBytes(earlierFolder));
+  const { variables, options } = settingsForEarlierData(image, folder, (path) => namesIn(files, path));
+  for (const [name, value] of Object.entries(variables)) environment.set(name, toBytes(value));
+  if (folder !== undefined && image.data !== undefined) restoreFirstStart(process, folder, image.data);
+  return options.map(toBytes);
+}
+
+/** Gives a server the variables of the first start on its data folder, in place of those of its pod. */
+function restoreFirstStart({ files, environment }: Process, folder: string, data: ImageData): void {
   makeFolders(files, toBytes(folder));
   const first = readFirstStart(files, folder);
   if (first === undefined) return;

@@ -78,6 +78,10 @@ export class MountedVolume implements MountFacts {
     return content.ok ? toText(content.value) : this.#isFilledByKubelet ? '' : undefined;
   }
 
+  filePaths(): readonly string[] {
+    return this.#isFilledByKubelet ? [this.path, ...namesIn(this.asRoot, this.path).map((name) => `${this.path}/${name}`)] : [];
+  }
+
   dataAt(path: string): DataFacts {
     const files = this.asRoot;
     const { id, isAlive } = this.#container;

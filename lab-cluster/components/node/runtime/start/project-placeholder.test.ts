@@ -12,9 +12,9 @@ const EMPTY = { name: '', image: '', attempt: 0, command: [], args: [], env: [],
 
 test.each<[Partial<ProjectImage>, Partial<ContainerConfig>, number[] | undefined]>([
   [{}, {}, [11]],
-  [{}, { ports: [22] }, [22, 11]],
+  [{}, { ports: [22] }, [22]],
   [{}, { ports: [11, 33] }, [11, 33]],
-  [{}, { env: [{ name: 'PORT', value: '33' }] }, [33, 11]],
+  [{}, { env: [{ name: 'PORT', value: '33' }] }, [33]],
   [
     {},
     {
@@ -25,22 +25,23 @@ test.each<[Partial<ProjectImage>, Partial<ContainerConfig>, number[] | undefined
     },
     [11],
   ],
-  [{}, { ports: [], env: [{ name: 'A', value: '44 99999' }] }, [11, 22, 44]],
+  [{}, { ports: [], env: [{ name: 'API_PORT', value: '44' }] }, [11, 44]],
+  [{}, { ports: [], env: [{ name: 'RETRIES', value: '44' }] }, [11]],
+  [{}, { ports: [11], probedPorts: [44] }, [11]],
   [{}, { hasOwnNetwork: false }, [33]],
   [{}, { hasOwnNetwork: false, ports: [] }, [11]],
-  [{ hasFixedPorts: false }, {}, [33, 11]],
-  [{ hasFixedPorts: false }, { ports: [] }, [11, 22, 80, 3000, 5000, 8000, 8080]],
-  [{ ports: [] }, {}, [33, 22]],
+  [{ hasFixedPorts: false }, {}, [33]],
+  [{ hasFixedPorts: false }, { ports: [] }, [11]],
+  [{ ports: [11, 44] }, { ports: [11] }, [11, 44]],
+  [{ ports: [] }, {}, [33]],
+  [{ ports: [] }, { ports: [] }, [22, 80, 3000, 5000, 8000, 8080]],
   [{ command: ['a', '--port=44'] }, {}, [11, 44]],
   [{ runs: 'unbuilt' }, {}, undefined],
   [{}, { command: ['sh', '-c', 'npm start'] }, [33]],
   [{}, { command: ['/bin/bash', '-c', 'npm start'] }, undefined],
   [{}, { command: ['sleep', '1'] }, undefined],
 ])('for %j and %j, it listens on %j', (project, config, expected) => {
-  const entry = projectPlaceholder(
-    IMAGE,
-    { ...PROJECT, ...project },
-    { ...EMPTY, ...STREAMS, ports: [33], hasOwnNetwork: true, ...config },
-  );
+  const image = { ...IMAGE, project: { ...PROJECT, ...project } };
+  const entry = projectPlaceholder(image, image.project, { ...EMPTY, ...STREAMS, ports: [33], hasOwnNetwork: true, ...config });
   expect(entry?.program?.ports).toEqual(expected);
 });

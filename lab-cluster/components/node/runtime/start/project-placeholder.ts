@@ -1,7 +1,5 @@
-// The placeholder for the program of a project's image. It listens where the Dockerfile and the pod suggest.
-import { agreesWithPorts } from '../../images/built/project-ports.ts';
+// The placeholder for the program of a project's image. It gets the command, the variables and the ports of the Dockerfile.
 import type { ImageDefinition, ProjectImage } from '../../images/image-definition.ts';
-import { USUAL_PORTS } from '../../images/unlisted-image.ts';
 import type { ContainerConfig } from '../cri.ts';
 import type { EntryPoint } from '../entry-point.ts';
 import { imageProgram } from '../image-program.ts';
@@ -22,18 +20,5 @@ export function projectPlaceholder(image: ImageDefinition, project: ProjectImage
   const argv = project.command.length > 0 ? project.command : [image.repository.replace(/^.*\//, '')];
   const ofImage = Object.entries(image.env).filter(([name]) => !config.env.some((variable) => variable.name === name));
   const env = [...ofImage.map(([name, value]) => ({ name, value })), ...config.env];
-  return { program: imageProgram(image, { ...config, command: argv, env, ports: portsOf(project, config) }, argv.slice(1)), argv };
-}
-
-function portsOf(project: ProjectImage, { ports: declared, env, hasOwnNetwork }: ContainerConfig): readonly number[] {
-  if (hasOwnNetwork !== true) return declared.length > 0 ? declared : project.ports;
-  // The variables that Kubernetes adds for each Service do not move the program.
-  const own = env.filter(({ name, value }) => !/_SERVICE_PORT|_PORT_\d/.test(name) && !value.startsWith('tcp://'));
-  const told = own.flatMap(({ value }) => [...value.matchAll(/(?<![\w.])\d{2,5}(?![\w.])/g)].map(Number));
-  if (project.hasFixedPorts && declared.length > 0 && !agreesWithPorts(project, declared, (port) => told.includes(port)))
-    return project.ports;
-  const guessed = [...project.otherPorts, ...told.filter((port) => port < 65_536), ...(project.hasFixedPorts ? [] : USUAL_PORTS)];
-  return [
-    ...new Set([...declared, ...(project.ports.length > 0 ? project.ports : project.otherPorts), ...(declared.length > 0 ? [] : guessed)]),
-  ];
+  return { program: imageProgram(image, { ...config, command: argv, env, exposedPorts: project.ports }, argv.slice(1)), argv };
 }

@@ -96,6 +96,14 @@ test('PostgreSQL 18 rejects the old mount path, unless an earlier release of kub
   expect(lab.shell('old', 'psql -U postgres -d kept -Atc "select 7"')).toBe('7\n');
 });
 
+test('PostgreSQL 18 keeps the databases of an earlier release, although its start script sets up another folder on that disk', () => {
+  const disk = { mountPath: '/var/lib/postgresql' };
+  const saved = '[[["postgres", []], ["kept", []]], []]';
+  start('parent', { command: ['sh', '-c', `mkdir ${PG_DATA}; echo '${saved}' > ${PG_DATA}/kubelab-tables.json`] }, disk);
+  start('parent', postgres('18'), disk);
+  expect(lab.shell('parent', 'psql -U postgres -d kept -Atc "select 7"')).toBe('7\n');
+});
+
 test('MySQL with --datadir keeps the databases that an earlier release of kubelab has left in its usual folder', () => {
   const disk = { mountPath: '/var/lib/mysql' };
   const saved = '[[["mysql", []], ["kept", []]], []]';
@@ -157,6 +165,8 @@ test('MariaDB 11 serves its own client, and has no command mysql', () => {
 test('mongod listens only on 127.0.0.1 if command replaces the start script', () => {
   lab.startPod('local', { image: 'mongo:7', command: ['mongod'] });
   expect(lab.shell('local', 'mongosh --eval "db.getName()"')).toBe('test\n');
+  expect(lab.shell('local', 'mongosh localhost:27017/shop --eval "db.getName()"')).toBe('shop\n');
+  expect(lab.shell('local', 'mongosh $(hostname -i)/shop --eval "db.getName()"')).toContain('ECONNREFUSED');
   expect(lab.shell('local', 'mongosh --host $(hostname -i) --eval "db.getName()"')).toContain('ECONNREFUSED');
 });
 
@@ -175,6 +185,13 @@ test('MongoDB has no root user if command replaces the start script', () => {
 test('MySQL 8.4 ends because of a removed option', () => {
   lab.startPod('removed', { ...mysql, image: 'mysql:8.4', args: ['--default-authentication-plugin=mysql_native_password'] });
   expect(lab.logOf('removed')).toContain("unknown variable 'default-authentication-plugin=mysql_native_password'");
+});
+
+test('MySQL 8.4 also ends because of a removed option in a mounted file', () => {
+  lab.create('configmaps', { kind: 'ConfigMap', metadata: { name: 'cnf' }, data: { 'my.cnf': '[mysqld]\nskip-host-cache\n' } });
+  const volumeMounts = [{ name: 'cnf', mountPath: '/etc/my.cnf', subPath: 'my.cnf' }];
+  lab.startPod('in-file', { ...mysql, image: 'mysql:8.4', volumeMounts }, { volumes: [{ name: 'cnf', configMap: { name: 'cnf' } }] });
+  expect(lab.logOf('in-file')).toContain("unknown variable 'skip-host-cache'");
 });
 
 test('Redis in protected mode answers only clients on 127.0.0.1', () => {

@@ -1,4 +1,5 @@
 // Does what the start script of an image does before its program runs: tests the start conditions, and sets up a new data folder.
+import { isEarlierData } from '../../../../migrations/data-folders.ts';
 import { toBytes } from '../../../../unix/bytes.ts';
 import { rootPowers } from '../../../../unix/system/capabilities.ts';
 import type { ImageData, StartFacts, StartProblem, StartResult } from '../../images/conditions/condition-types.ts';
@@ -88,8 +89,8 @@ function setUpData(image: ImageDefinition, data: ImageData, facts: Facts, effect
   const first = readFirstStart(mount.asRoot, folder);
   const variables = variablesOf(image, data, facts);
   const version = knownVersion(image, facts.name) ?? first?.version ?? 'latest';
-  // The data of earlier releases has no record of its first start, and gets none.
-  if ((first !== undefined || !hasOldData) && (data.setOnce.length > 0 || data.versionFile !== undefined)) {
+  const needsRecord = data.setOnce.length > 0 || data.versionFile !== undefined;
+  if (needsRecord && !isEarlierData(namesIn(mount.asRoot, folder))) {
     const applied = effect === 'ignored' ? Object.fromEntries(data.setOnce.map((name) => [name, ''])) : variables;
     writeFirstStart(files, folder, { version, variables: first?.variables ?? applied });
     if (data.versionFile !== undefined) files.writeFile(toBytes(`${folder}/${data.versionFile}`), `${formatOf(image, version)}\n`);

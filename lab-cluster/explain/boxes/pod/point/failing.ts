@@ -100,7 +100,7 @@ export function problemPoint(situation: Situation): Draft | undefined {
     topic: hasEnded ? 'crash' : 'problem',
     badge: box.life === 'unscheduled' ? 'scheduler' : 'pod',
     sentence: ['This pod ', { strong: short?.ownState ?? `has the status ${box.status}` }, '.'],
-    note: short === undefined ? '' : `${upperFirst(facts.masked(short.headline)).replace(/\.$/, '')}.`,
+    note: short === undefined ? '' : `${upperFirst(short.headline).replace(/\.$/, '')}.`,
     cardActions: [repairAction(situation) ?? fieldAction(situation), skipAction(focus.backOff?.latestUs)],
   };
 }
@@ -181,7 +181,7 @@ function agrees({ facts: { why }, box }: Situation, causes: readonly ObservedNam
 
 function probeNote({ facts, box, focus }: Situation, { probe, action, failure = 'fails' }: PodProbe): string {
   const cause = box.problem && facts.why?.short?.cause;
-  if (cause !== undefined) return `${upperFirst(facts.masked(cause))}.`;
+  if (cause !== undefined) return `${upperFirst(cause)}.`;
   if (focus.stopping?.step === 'SIGTERM ignored') return 'The program ignores SIGTERM, so the kubelet must wait for the grace period.';
   if (probe !== 'readiness') return `${action} ${failure}.`;
   const liveness = focus.probes.find((each) => each.probe === 'liveness');

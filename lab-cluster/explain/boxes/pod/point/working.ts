@@ -97,7 +97,7 @@ export function stagePoint({ facts, box, focus }: Situation): Draft | undefined 
     topic: 'starting',
     badge: box.life === 'unscheduled' ? 'scheduler' : 'kubelet',
     sentence: ['This pod ', { strong: box.life === 'unscheduled' ? 'waits for a node' : 'is not ready yet' }, '.'],
-    note: headline === undefined ? '' : `${upperFirst(facts.masked(headline))}.`,
+    note: headline === undefined ? '' : `${upperFirst(headline)}.`,
     cardActions: [],
   };
 }
@@ -131,8 +131,7 @@ export function partsPoint(situation: Situation): Draft {
   const { facts, box } = situation;
   const { containers, volumes, isHostNetwork } = box;
   const cardActions = [breakingAction(situation), box.services.length > 0 ? deleteAction(facts) : hangingAction(situation)];
-  const doubt = facts.why?.assumptions?.[0]?.summary;
-  const risk = doubt && facts.masked(doubt);
+  const risk = facts.why?.assumptions?.[0]?.summary;
   if (containers.length === 1) {
     const strong = `one container ${isHostNetwork ? 'in the network of its node' : 'with an IP address'}`;
     return { topic: 'plain', sentence: ['This pod is ', { strong }, '.'], note: risk ?? AFTER_EXIT[box.restartPolicy] ?? '', cardActions };

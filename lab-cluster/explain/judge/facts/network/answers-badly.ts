@@ -4,6 +4,7 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import { keyOf, type KubeObject } from '../../../../api/shared/object/object.ts';
 import { ANSWER_CAUSES } from '../../../../base/causes/catalogue.ts';
 import { kindsWithPods } from '../../../../manifests/application/workload.ts';
+import { assumptionsOf } from '../../assumptions.ts';
 import { suspectField } from '../../call-cause.ts';
 import { podsBehind } from '../../owned-pods.ts';
 import { type BadAnswer, defineQuestion, type Facts, type Finding, type Remark, type WhySource } from '../../question.ts';
@@ -57,9 +58,7 @@ function explained({ request, dateMs }: BadAnswer, pod: Pod, source: WhySource):
   const reason = isLogin ? refusedByDatabase(call, fault) : ofPage;
   const cause = ANSWER_CAUSES.find((each) => each === reason?.type);
   if (reason === undefined || cause === undefined) return undefined;
-  const isCertain = isLogin
-    ? source.application().assumptionsOf(receiver).length === 0
-    : cause === 'mount-hides-page' && !servesOtherPage(pod);
+  const isCertain = isLogin ? assumptionsOf(receiver, source).length === 0 : cause === 'mount-hides-page' && !servesOtherPage(pod);
   return { pod, reason, facts: { cause, subject: pod, request, ...suspectField(requestCauseOf(reason), pod, source) }, isCertain };
 }
 

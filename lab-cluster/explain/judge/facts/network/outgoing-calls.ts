@@ -8,9 +8,10 @@ import { senderOf } from '../../../../components/network/current-failures.ts';
 import type { LoggedRequest } from '../../../../components/network/request-log.ts';
 import { type JudgedRequest, judgedRequests, suspectField } from '../../call-cause.ts';
 import { type Ask, defineQuestion, type Facts, type Finding, type WhySource } from '../../question.ts';
-import { unlessSecret } from '../../request/citations.ts';
-import { callOf, isLaterCall } from '../../request/failed-call.ts';
+import { kindAndName, shownAddress } from '../../request/citations.ts';
+import { callOf, type FailedCall, isLaterCall } from '../../request/failed-call.ts';
 import { callCauses } from '../../wording/failed-calls.ts';
+import { HIDDEN } from '../../hidden-secrets.ts';
 
 /** A ready program that has not repeated a call for so long can do without it. */
 const GIVEN_UP_MS = 300_000;
@@ -41,7 +42,7 @@ function findingOf(call: JudgedRequest, pod: Pod, source: WhySource, ask: Ask): 
   const { request, fatal, cause, explanation } = call;
   const hasSenderMovedOn = call.hasSenderMovedOn || (isPodReady(pod) && source.dateMs - call.dateMs > GIVEN_UP_MS);
   if (cause.blames === 'request' || ANSWER_CAUSES.some((name) => name === cause.type)) return undefined;
-  const target = unlessSecret(callOf(request, source), request.asked || request.address);
+  const target = targetOf(callOf(request, source));
   if (request.loss === undefined) {
     const isError = cause.blames !== 'unknown' || isServerError(request);
     const found = isLaterCall(fatal, request) && fatal.sender ? ask(fatal.sender) : undefined;
@@ -59,6 +60,12 @@ function findingOf(call: JudgedRequest, pod: Pod, source: WhySource, ask: Ask): 
   if (!hasSenderMovedOn && cause.blames === 'application' && explanation.isAssumed !== true) return problem;
   if (!hasSenderMovedOn && isSilentLoss(request)) return { ...callCauses.gotNoAnswer({ explanation }), cause: 'request-lost' };
   return cause.type === 'outside-host' ? undefined : { ...unreached, type: 'harmless' };
+}
+
+/** If the host comes from a Secret, the Service behind it still tells the reader where to look. */
+function targetOf(call: FailedCall): string {
+  const shown = shownAddress(call, call.request.asked || call.request.address);
+  return shown === HIDDEN && call.service !== undefined ? kindAndName(call.service) : shown;
 }
 
 /** A policy that protects the called pods is a problem of their Service, which the sender only repeats. */

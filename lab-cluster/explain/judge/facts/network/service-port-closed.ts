@@ -3,6 +3,7 @@ import { isPodReady } from '../../../../api/core/pod/readiness.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import { assumptionsOf } from '../../assumptions.ts';
+import { serviceDisagreement } from '../../causes/port-disagreement.ts';
 import { podsBehind } from '../../owned-pods.ts';
 import { defineQuestion, type ExplainedCause, type WhySource } from '../../question.ts';
 import { citing } from '../../request/reason.ts';
@@ -34,6 +35,8 @@ function closedPort(service: Service, pod: Pod, source: WhySource): ExplainedCau
   const { name } = pod.metadata;
   if (ports.loopback.includes(port)) return portCauses.loopbackOnly({ name, port });
   if (ports.isStarting) return undefined;
+  const disagreeing = serviceDisagreement(service, pod, port, source);
+  if (disagreeing !== undefined) return { ...disagreeing, isAssumed: true };
   const isAssumed = assumptionsOf(pod, source).length > 0;
   return { ...portCauses.closed({ open: ports.open, port, name, isAssumed }), ...(isAssumed && { isAssumed }) };
 }

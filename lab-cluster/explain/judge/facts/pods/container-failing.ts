@@ -7,7 +7,7 @@ import { parseDateMs } from '../../../../base/sim/parse-date.ts';
 import { popularNameNear } from '../../../../manifests/application/hazards/commands/unpullable-image.ts';
 import { pullCause } from '../../../../manifests/application/unpulled-image.ts';
 import { awaitsRestart, containerFailure } from '../../../view-model/pod-health.ts';
-import { withoutSecretValues } from '../../hidden-secrets.ts';
+import { shownStartFailure, withoutSecretValues } from '../../hidden-secrets.ts';
 import { missingConfigIn, nameIn, reports } from '../../kubernetes-messages.ts';
 import { newestEvent } from '../../object-events.ts';
 import { containerNamed, isSidecarOf } from '../../owned-pods.ts';
@@ -67,7 +67,7 @@ function endedRun(pod: Pod, status: ContainerStatus, end: ContainerStateTerminat
 
 function waitingCause(pod: Pod, name: string, reason: string, message: string, source: WhySource): ExplainedCause {
   if (PULL_ERRORS.has(reason)) return unpulled(pod, name, reason, message, source);
-  if (reason === 'CreateContainerConfigError') return envFileCause(pod, name, message) ?? misconfigured(name, message);
+  if (reason === 'CreateContainerConfigError') return envFileCause(pod, name, message) ?? misconfigured(pod, name, message, source);
   if (reason !== 'PostStartHookError') return startError(pod, name, message || reason, source);
   const error = startErrorOf(message || reason);
   return {
@@ -153,8 +153,11 @@ export function suppliedSince({ metadata }: Pod, name: string | undefined, messa
   return { ...containerCauses.configSupplied({ name, title: `${found.kind} ${missed.name}`, key: missed.key }), type: 'transient' };
 }
 
-function misconfigured(name: string, message: string): ExplainedCause {
+function misconfigured(pod: Pod, name: string, message: string, source: WhySource): ExplainedCause {
   if (reports(message, 'root-user-set')) return { ...containerCauses.rootUserSet({ name }), cause: 'runs-as-root' };
   if (reports(message, 'non-root-unmet')) return { ...containerCauses.imageRunsAsRoot({ name, message }), cause: 'runs-as-root' };
-  return { ...containerCauses.configMissing({ name, message }), symptom: { kind: 'config', container: name, lines: [message] } };
+  return {
+    ...containerCauses.configMissing({ name, message: shownStartFailure(message, pod, source) }),
+    symptom: { kind: 'config', container: name, lines: [message] },
+  };
 }

@@ -60,7 +60,10 @@ function wasReplaced(pod: Pod, { name, state, lastState }: ContainerStatus, sour
 }
 
 /** That end says nothing about the program: a fault or a user's command broke the container, and the new one is free of that. */
-function endedByFault(pod: Pod, { name, state, lastState, restartCount }: ContainerStatus, source: WhySource): boolean {
+function endedByFault(pod: Pod, status: ContainerStatus, source: WhySource): boolean {
+  const { name, state, lastState, restartCount } = status;
+  // Simplified: a reload forgets which ends a fault has caused. If the program is to blame, its next end shows that.
+  if (source.continuesRun?.(pod, status)) return true;
   if (state?.running && restartCount === 1 && source.wasEditedInFirstRun?.(pod, name)) return true;
   const finishedAt = lastState?.terminated?.finishedAt;
   return Boolean(state?.running && finishedAt && source.hadFault?.(pod, name, finishedAt));

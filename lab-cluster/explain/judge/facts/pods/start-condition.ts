@@ -6,10 +6,11 @@ import type { StartProblem } from '../../../../components/node/images/conditions
 import { definitionOf } from '../../../../manifests/application/assumptions/known-image.ts';
 import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { mountFieldOf } from '../../causes/failure.ts';
-import { withoutSecretValues } from '../../hidden-secrets.ts';
+import { HIDDEN, withoutSecretValues } from '../../hidden-secrets.ts';
 import { allPodsOf, containerNamed } from '../../owned-pods.ts';
 import { defineQuestion, type Finding, type WhySource } from '../../question.ts';
 import { imageCauses } from '../../wording/start-condition.ts';
+import { variablesOf } from '../../request/citations.ts';
 
 export const startCondition = defineQuestion<Pod>({
   kinds: ['Pod'],
@@ -60,11 +61,18 @@ function findingOf(pod: Pod, source: WhySource, effects?: readonly StartProblem[
     const printed = effect === 'exit' && state?.running === undefined ? source.lastWords(pod, name).slice(-3) : [];
     const lines = printed.map((line) => withoutSecretValues(line, pod, source));
     return {
-      ...imageCauses.conditionHolds({ problem, status, lines }),
+      ...imageCauses.conditionHolds({ problem: shownProblem(problem, pod, source), status, lines }),
       subject: pod,
       container: name,
       field: path === undefined || container === undefined ? [] : mountFieldOf([path], container),
     };
   }
   return undefined;
+}
+
+/** An image file words its conditions itself, but takes its folders from variables such as PGDATA. */
+function shownProblem(problem: StartProblem, pod: Pod, source: WhySource): StartProblem {
+  const folders = variablesOf(source.application(), pod).filter(({ isSecret, text }) => isSecret && /^\/./.test(text));
+  const shown = (sentence: string): string => folders.reduce((rest, { text }) => rest.replaceAll(text, HIDDEN), sentence);
+  return { ...problem, cause: shown(problem.cause), repair: shown(problem.repair) };
 }

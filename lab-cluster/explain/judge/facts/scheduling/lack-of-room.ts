@@ -9,6 +9,7 @@ import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Pod } from '../../../../api/core/pod/types.ts';
 import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
 import type { RejectedNode } from '../../../../components/scheduler/rejection-types.ts';
+import { meantCpu } from '../../../../manifests/application/hazards/capacity/resource-amounts.ts';
 import {
   canFinish,
   largestRequests,
@@ -48,12 +49,16 @@ function repairOf(pod: Pod, container: Container, rejected: readonly RejectedNod
   const requestsWith = (amounts: MilliResources): MilliResources => requestsAfterEdit(pod.spec, container, amounts);
   if (rollout === undefined || canFinish(rollout, requestsWith({}))) return undefined;
   const lacking = usable[0]?.facts.flatMap((fact) => (fact.type === 'resource' ? [fact.resource] : [])) ?? [];
-  const written = Object.fromEntries(lacking.map((resource) => [resource, milliValue(container.resources?.requests?.[resource])]));
+  const requests = container.resources?.requests ?? {};
+  const meant = meantCpu(requests['cpu'] ?? '0');
+  const wanted: Readonly<Record<string, string>> = { ...requests, ...(meant !== undefined && { cpu: meant }) };
+  const written = Object.fromEntries(lacking.map((resource) => [resource, milliValue(wanted[resource])]));
   const amounts = hasLowerBound(pod, source) ? undefined : largestRequests(rollout, written, requestsWith);
   if (amounts !== undefined && Object.values(amounts).every((amount) => amount > 0)) {
     // A StatefulSet waits for its pending pod for ever, also after its template has changed.
     const stuck = workload.kind === 'StatefulSet' ? allPodsOf(source, workload).filter(({ spec }) => !spec.nodeName) : [];
-    return { type: 'lower-requests', workload, container: container.name, amounts, stuck };
+    const isMeant = meant !== undefined && lacking.length === 1 && amounts['cpu'] === milliValue(meant);
+    return { type: isMeant ? 'correct-unit' : 'lower-requests', workload, container: container.name, amounts, stuck };
   }
   const needsSurge = rollout.unavailable === 0 && canFinish({ ...rollout, unavailable: 1 }, requestsWith({}));
   return needsSurge ? { type: 'stop-first', workload } : undefined;

@@ -7,7 +7,7 @@ import type { Pod } from '../../../../api/core/pod/types.ts';
 import { type Condition, controllerOf } from '../../../../api/shared/object/object.ts';
 import type { ObservedName } from '../../../../base/causes/catalogue.ts';
 import { explain } from '../../causes/explain.ts';
-import { withoutSecretValues } from '../../hidden-secrets.ts';
+import { shownEventMessage } from '../../hidden-secrets.ts';
 import { nameIn } from '../../kubernetes-messages.ts';
 import { ownMistakes } from '../../mistakes.ts';
 import { newestEvent } from '../../object-events.ts';
@@ -80,10 +80,7 @@ function deletedPod(job: Job, reason: string, source: WhySource, ask: Ask): Expl
   const warning = source
     .list<KubeEvent>('events', job.metadata.namespace)
     .find(({ type, involvedObject }) => type === 'Warning' && involvedObject.name === podName);
-  return (
-    warning &&
-    jobCauses.podWarned({ podName, warning: { reason: warning.reason, message: withoutSecretValues(warning.message ?? '', job, source) } })
-  );
+  return warning && jobCauses.podWarned({ podName, warning: { reason: warning.reason, message: shownEventMessage(warning, job, source) } });
 }
 
 function lastCrash(pod: Pod, source: WhySource, ask: Ask): Finding | undefined {

@@ -4,6 +4,7 @@ import { imageOf } from '../../../../manifests/application/hazards/reading/image
 import { isPersistent, mountsOf } from '../../../../manifests/application/hazards/reading/mounts.ts';
 import { titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
+import { idOf, isWell } from '../../watch/snapshot.ts';
 import { dataPlaceOf, isSamePlace, type PlacedProgram, programsIn } from './programs.ts';
 
 type Risk = Pick<Finding, 'reason' | 'text' | 'advice' | 'fields'>;
@@ -38,11 +39,15 @@ function otherUser(old: PlacedProgram, next: PlacedProgram, claim: string): Risk
   };
 }
 
-/** The run shows what an image file says about old data. */
+/** The run shows what an image file says about old data, but only if the old version has started and written some. */
 function otherVersion(old: PlacedProgram, next: PlacedProgram, claim: string): Risk | undefined {
   const { conditions = [] } = imageOf(next.placed.container, next.snapshot.model.around).definition ?? {};
-  const [from, to] = [old, next].map(({ placed }) => /:v?(\d\d?)[.-][^/]*$/.exec(placed.container.image ?? '')?.[1]);
-  if (from === undefined || to === undefined || from === to || conditions.some(({ when }) => when.data === 'newer')) return undefined;
+  const checksData = conditions.some(({ when }) => when.data === 'newer');
+  if (checksData && isWell(old.snapshot.rulings.get(idOf(old.workload.object)))) return undefined;
+  // For any other image, a bare number may just count its builds.
+  const major = checksData ? /:v?(\d\d?)(?:[.-][^/]*)?$/ : /:v?(\d\d?)[.-][^/]*$/;
+  const [from, to] = [old, next].map(({ placed }) => major.exec(placed.container.image ?? '')?.[1]);
+  if (from === undefined || to === undefined || from === to) return undefined;
   const text = `goes from major version ${from} to ${to}. kubelab does not know whether that can read the old data in ${claim}.`;
   return { reason: 'data-version', fields: [[...next.placed.path, 'image']], text, advice: safe("Check the program's upgrade notes") };
 }

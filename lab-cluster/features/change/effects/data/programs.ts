@@ -9,7 +9,7 @@ import { containerSuccessors } from '../../../../manifests/application/successor
 import type { PlacedContainer, Workload } from '../../../../manifests/application/workload.ts';
 import { isRepairedInFiles } from '../../watch/comparison.ts';
 import type { Observed } from '../../watch/observed.ts';
-import { idOf, type Snapshot } from '../../watch/snapshot.ts';
+import { idOf, namesakeIn, type Snapshot } from '../../watch/snapshot.ts';
 
 export interface PlacedProgram {
   readonly workload: Workload;
@@ -33,17 +33,23 @@ export function programsIn(observed: Observed): readonly (readonly [PlacedProgra
       ?.repository.split('/')
       .at(-1);
   return [...successors].flatMap(([old, next]) => {
-    const earlier = before.rulings.get(idOf(old.object));
-    // A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no data.
-    const hasNeverRun =
-      earlier?.ruling.state === 'broken' &&
-      earlier.why.cause?.name !== 'image-not-pulled' &&
-      (earlier.ruling.mistake === undefined || isRepairedInFiles(earlier, observed));
-    if (hasNeverRun || old.object.kind.endsWith('Job')) return [];
+    if (hasNeverRun(old, observed) || old.object.kind.endsWith('Job')) return [];
     return [...containerSuccessors(old, next)]
       .filter(([first, second]) => old.object.metadata.name === next.object.metadata.name || programOf(first) === programOf(second))
       .map(([first, second]) => [placedIn(before, old, first), placedIn(after, next, second)] as const);
   });
+}
+
+/** A failure of both versions, such as a withdrawn image, may not occur in the user's cluster. A repaired one left no data. */
+function hasNeverRun({ object }: Workload, observed: Observed): boolean {
+  const earlier = observed.before.rulings.get(idOf(object));
+  if (earlier?.ruling.state !== 'broken' || earlier.why.cause?.name === 'image-not-pulled') return false;
+  const { mistake } = earlier.ruling;
+  if (mistake === undefined) return true;
+  // It may well run on the user's disks, as PostgreSQL does on the root of a volume without lost+found.
+  const written = namesakeIn(observed.previous, object);
+  const same = written && observed.previous.model.mistakesOf(written).find(({ name }) => name === mistake.name);
+  return same?.outcome !== 'may-fail' && isRepairedInFiles(earlier, observed);
 }
 
 function placedIn(snapshot: Snapshot, workload: Workload, placed: PlacedContainer): PlacedProgram {

@@ -35,6 +35,11 @@ const page = (mount: string, data = 'config.js: a', image = 'nginx:1.27'): strin
     /readinessProbe.*/,
     '',
   );
+const CERTIFICATE = manifest(
+  'cert-manager.io/v1 Certificate',
+  'tls',
+  'spec: {secretName: tls, dnsNames: [shop.test], issuerRef: {name: own}}',
+);
 const blog =
   server('db', 'mysql:8.0', { MYSQL_ROOT_PASSWORD: 'first123', MYSQL_DATABASE: 'blog' }, '3306') +
   server('web', 'wordpress', {
@@ -77,7 +82,7 @@ test.each([
 
 test.each([
   ['a renamed Ingress', ingress({ name: '«shop|store»' })],
-  ['added TLS', ingress({ tls: '«|tls: [{hosts: [shop.test], secretName: tls}]»' })],
+  ['added TLS', ingress({ tls: '«|tls: [{hosts: [shop.test], secretName: tls}]»' }) + CERTIFICATE],
   ['a Service that is renamed with its address', caller('«cache|redis»') + cache('«cache|redis»')],
   ['a page that both versions hide', page('/usr/share/nginx/html', 'config.js: a', 'nginx:«1.27|1.28»')],
   ['a page that stays hidden in the same pods', page('/usr/share/nginx/html', 'config.js: «a|b»')],
@@ -92,9 +97,9 @@ test.each([
     'a list of allowed clients',
     ingress({ metadata: '«|annotations: {nginx.ingress.kubernetes.io/whitelist-source-range: 192.0.2.0/24}»' }),
   ],
-])('%s only gets a warning', async (_, text) => {
+])('%s is an open question', async (_, text) => {
   const { effects, outcome } = await tried(text);
-  expect([outcome, effects.filter(({ answers }) => answers?.length).map(({ kind }) => kind)]).toEqual(['passed', ['may-fail']]);
+  expect([outcome, effects.filter(({ answers }) => answers?.length).map(({ kind }) => kind)]).toEqual(['not-judged', ['may-fail']]);
 });
 
 test('a removed route is accepted by its name', async () => {
@@ -105,7 +110,7 @@ test('a removed route is accepted by its name', async () => {
 
 test.each([
   ['', 'failed'],
-  ['{from: [{namespaceSelector: {matchLabels: {role: edge}}}]}', 'passed'],
+  ['{from: [{namespaceSelector: {matchLabels: {role: edge}}}]}', 'not-judged'],
 ])('behind an Ingress, a new policy with the rules [%s] has %s', async (rules, outcome) => {
   expect((await tried(`${ingress()}«|${guard(rules)}»`)).outcome).toBe(outcome);
 });

@@ -11,15 +11,16 @@ import { workloadOf } from '../../../../manifests/application/workload.ts';
 import { sentenceText } from '../../../../pictures/sequence/texts.ts';
 import { withoutLogin } from '../../../../unix/http/url.ts';
 import { fieldsBelow } from '../../../forecast/changed-fields.ts';
-import { answerText, type Failure, failureIn, gradeOf, GRADES, isFailure, requestOf } from '../../../runner/answers.ts';
+import { answerText, type Failure, failureIn, gradeOf, GRADES, requestOf } from '../../../runner/answers.ts';
 import type { Probe } from '../../../runner/probes.ts';
 import type { Answer } from '../../../runner/requests.ts';
+import { shownRedirect } from '../../../runner/shown-redirect.ts';
 import { ABOUT_REQUESTS } from '../../../try/finding.ts';
 import { mayMakeObjects } from '../../watch/custom-kinds.ts';
 import { editedFields, isAltered } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
-import { type Answers, type Asked, rulesIn } from '../../watch/requests.ts';
-import { idOf, isWell, namesakeIn } from '../../watch/snapshot.ts';
+import { type Asked, type Rounds, rulesIn } from '../../watch/requests.ts';
+import { idOf, namesakeIn } from '../../watch/snapshot.ts';
 import { isCutOff } from './lost-network.ts';
 
 const ABOUT_CALLS = /^(?:policy|route|mount|traffic|reference)-|resolver|dns/;
@@ -27,10 +28,10 @@ const ABOUT_CALLS = /^(?:policy|route|mount|traffic|reference)-|resolver|dns/;
 /** Returns all findings. One that already names the cause gets the request as its evidence. */
 export function withWorseAnswers(
   observed: Observed,
-  { before, after, restarted, added }: Record<'before' | 'after' | 'restarted', Answers> & { readonly added: readonly Asked[] },
+  { before, after, restarted }: Rounds,
   earlier: readonly Finding[],
 ): readonly Finding[] {
-  const findings = [...earlier];
+  let findings = [...earlier];
   for (const [probe, old] of before) {
     const now = [after, restarted].map((each) => each.get(probe)).find((each) => each && isWorse(probe, old, each, observed));
     if (now === undefined) continue;
@@ -41,43 +42,22 @@ export function withWorseAnswers(
     const evidence = `${titleOfProbe(probe)} got ${outcomeOf(old)} before, and ${result}.`;
     const cause = causeOf(probe, old, now, observed);
     const kind = cause.fails ? (isLater ? 'fails-at-restart' : 'fails-now') : 'may-fail';
-    const known = findings.find((each) => explains(each, cause, probe, observed));
-    if (known === undefined) findings.push({ ...cause, kind, answers: [evidence], timeUs: requestOf(now).startUs });
-    else {
-      const verdict =
-        known.kind !== 'may-fail' || !cause.fails ? {} : ({ kind, fails: true, text: known.provenText ?? known.text } as const);
-      findings[findings.indexOf(known)] = { ...known, ...verdict, answers: [...(known.answers ?? []), evidence] };
-    }
+    // The run has sent the same request, but cannot say what it got before. If it has proven more, it has the last word.
+    const twin = findings.find((each) => each.isOfRequest && each.object !== undefined && idOf(each.object) === idOf(probe.object));
+    const known = twin?.fails && !cause.fails ? twin : findings.find((each) => each !== twin && explains(each, cause, probe, observed));
+    const replaced = known === twin ? undefined : twin;
+    const own: Finding = { ...cause, kind, answers: [...(replaced?.answers ?? []), evidence], timeUs: requestOf(now).startUs };
+    findings = findings.filter((each) => each !== replaced);
+    if (known === undefined) findings.push(own);
+    else findings[findings.indexOf(known)] = joined(known, own);
   }
-  return [...findings, ...added.flatMap((answer) => failedAddition(answer, observed))];
+  return findings;
 }
 
-/** A clause for each request that fails in both versions, although the judge finds nothing wrong on its way. */
-export function sharedFailures(observed: Observed, before: Answers, after: Answers): readonly string[] {
-  return [...after].flatMap(([old, now]) => {
-    const hasFailed = gradeOf(before.get(old) ?? now) === 'failed';
-    if (!hasFailed || ownFailure(now, observed)?.certainty !== 'proven') return [];
-    return `${titleOf(old.object)} ${old.type === 'call' ? 'cannot use its database' : `gets ${outcomeOf(now)}`}`;
-  });
-}
-
-/** Undefined if something else on the request's way is known to fail. */
-function ownFailure(answer: Asked, { cluster, after }: Observed): Failure | undefined {
-  const { probe } = answer;
-  if (!isFailure(probe, answer)) return undefined;
-  const way = objectsBehind(namesakeIn(after, probe.object) ?? probe.object, after.model);
-  return way.flatMap((each) => after.rulings.get(idOf(each)) ?? []).every(isWell) ? failureIn(cluster, probe, answer) : undefined;
-}
-
-/** A request of a new route or client has no earlier answer to compare with. */
-function failedAddition(answer: Asked, observed: Observed): readonly Finding[] {
-  const { probe } = answer;
-  const failure = ownFailure(answer, observed);
-  if (failure === undefined || failure.certainty === 'unknown') return [];
-  const fails = failure.certainty === 'proven';
-  const answers = [`${titleOfProbe(probe)} gets ${outcomeOf(answer)}.`];
-  const kind = fails ? 'fails-now' : 'may-fail';
-  return [{ ...described(probe, failure, observed), kind, fails, answers, timeUs: requestOf(answer).startUs }];
+function joined(known: Finding, worse: Finding): Finding {
+  const answers = [...(known.answers ?? []), ...(worse.answers ?? [])];
+  if (known.kind !== 'may-fail' || !worse.fails) return { ...known, answers };
+  return { ...known, kind: worse.kind, fails: true, text: known.provenText ?? known.text, answers };
 }
 
 function isWorse(probe: Probe, old: Answer, now: Answer, observed: Observed): boolean {
@@ -117,7 +97,7 @@ function outcomeOf(answer: Answer): string {
 }
 
 function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omit<Finding, 'kind'> {
-  const { cluster, changes, hide } = observed;
+  const { cluster, changes } = observed;
   const { object } = probe;
   const { loss } = requestOf(now);
   // An operator or a remote chart may make what the request has missed.
@@ -131,14 +111,17 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
     return { reason: 'route-removed', object, fields: changed, text, fails: !gainsMaker, advice };
   }
   const failure = failureIn(cluster, now.probe, now);
-  if (failure === undefined) {
-    const text = `${titleOf(object)} now redirects to ${withoutLogin(now.unfollowed?.url ?? '')}, where kubelab cannot follow.`;
-    return { reason: 'worse-answer', object, fields: changed, text: hide(text), fails: false };
-  }
+  if (failure === undefined) return { reason: 'worse-answer', object, fields: changed, text: unexplained(now, observed), fails: false };
   const { type } = failure.cause;
   const mayBeMade = type === 'selector-mismatch' || type === 'no-pods' ? !observed.next.isWhole : gainsMaker && loss !== undefined;
+  const called = probe.type === 'call' && probe.address.use !== 'mention' ? probe.service : undefined;
+  // The address has worked until now, and only its Service has gone.
+  const losesService = type === 'no-such-name' && called !== undefined && namesakeIn(observed.after, called) === undefined;
   const isProven =
-    failure.certainty === 'proven' || losesLogin(probe, old, failure) || (type === 'policy-drop' && admitsNoProxy(object, observed));
+    failure.certainty === 'proven' ||
+    losesService ||
+    losesLogin(probe, old, failure) ||
+    (type === 'policy-drop' && admitsNoProxy(object, observed));
   // A setting may have outlived the application that it names.
   const isStillCalled = probe.type === 'entrance' || (probe.service !== undefined && hasSuccessor(probe.service, observed));
   // The advice for a missing page is to check its URL, but that URL has worked until now.
@@ -147,27 +130,31 @@ function causeOf(probe: Probe, old: Answer, now: Asked, observed: Observed): Omi
     ...described(probe, failure, observed),
     ...advice,
     fails: isStillCalled && !mayBeMade && isProven,
-    isUndecided: type === 'unknown',
   };
+}
+
+function unexplained(answer: Asked, { cluster }: Observed): string {
+  const title = titleOf(answer.probe.object);
+  if (answer.unfollowed === undefined) return `${title} may fail, but that depends on settings that kubelab had to guess.`;
+  return `${title} now redirects to ${shownRedirect(cluster, answer, withoutLogin(answer.unfollowed.url))}, where kubelab cannot follow.`;
 }
 
 /** The user and the password in the client's settings have worked until now, so the client surely uses them. */
 function losesLogin(probe: Probe, old: Answer, { certainty, call: { fault } }: Failure): boolean {
   const { login, hasUser = false } = (probe.type === 'call' ? probe.login : undefined) ?? {};
   const hasLoggedIn = hasUser && Boolean(login?.password) && gradeOf(old) === 'good';
-  return hasLoggedIn && certainty === 'likely' && fault?.type === 'login' && fault.reason === 'wrong password';
+  return hasLoggedIn && certainty === 'unproven' && fault?.type === 'login' && fault.reason === 'wrong password';
 }
 
 function described(probe: Probe, failure: Failure, observed: Observed): Omit<Finding, 'kind'> {
   const { cause } = failure;
-  const { hide } = observed;
   const { advice = NO_ADVICE } = cause;
   return {
     reason: 'worse-answer',
     object: probe.object,
     isLogin: LOGIN_CAUSES.includes(cause.type),
-    text: hide(sentenceText(cause.sentence)),
-    advice: reworded(advice, hide(advice.forFiles ?? advice.text)),
+    text: sentenceText(cause.sentence),
+    advice: reworded(advice, advice.forFiles ?? advice.text),
     at: editedPlace(probe, failure, observed),
     fields: probe.type === 'call' ? [probe.address.setting.path] : [],
     identity: identityOf(failure, observed),

@@ -11,23 +11,25 @@ import { fieldsBelow } from '../../../forecast/changed-fields.ts';
 import type { Reason } from '../../change-types.ts';
 import { isFailing, mistakesIn } from '../../watch/comparison.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
+import { isWell } from '../../watch/snapshot.ts';
 import { oldConfiguration } from './old-configuration.ts';
 
 const RISKS: readonly Reason[] = ['disk-blocks-update', 'no-room-for-update', 'disk-shared-by-replicas'];
 
 export function blockedRollouts(observed: Observed): readonly Finding[] {
-  const { changes, after, next, hide } = observed;
+  const { changes, after, next } = observed;
   const reloaded = oldConfiguration(observed).flatMap(({ reason, others = [] }) => (reason === 'reloader' ? others.map(nameKey) : []));
   return [...changes].flatMap(([id, { before, after: object, fields, step }]): readonly Finding[] => {
     const rolls = reloaded.includes(id) || (step?.type === 'updated' && fieldsBelow(fields, 'spec', 'template').length > 0);
     const ruled = after.rulings.get(id);
-    const hasHung = ruled !== undefined && isFailing(ruled) && ruled.why.cause?.name !== 'image-not-pulled';
+    const hasHung =
+      ruled !== undefined && isFailing(ruled) && isWell(observed.before.rulings.get(id)) && ruled.why.cause?.name !== 'image-not-pulled';
     if (object === undefined || !rolls || hasHung || !needsExtraPod(object, after.model.around)) return [];
     const keepsClaim = claimsOf(object).some((name) => claimsOf(before).includes(name));
     const risk = mistakesIn(after, next, object).find(({ name }) => name === 'no-room-for-update' || (keepsClaim && RISKS.includes(name)));
     if (risk === undefined) return newLimit(before, object, after.model.around);
-    const text = `${titleOf(object)} can hang in this rollout, as in each of its updates: ${hide(risk.because)}.`;
-    return [{ kind: 'may-fail', reason: risk.name, object, fields: [risk.path], text, advice: risk.repair }];
+    const text = `${titleOf(object)} can hang in this rollout, as in each of its updates: ${risk.because}.`;
+    return [{ kind: 'may-fail', reason: risk.name, object, fields: [risk.path], text, advice: risk.repair, isQuestion: false }];
   });
 }
 

@@ -8,7 +8,7 @@ import { grouped } from '../../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import { itemsAt } from '../../../../manifests/project/release.ts';
 import { compacted, uncovered } from '../../../../components/apiserver/authz/covers.ts';
-import { isAltered } from '../../watch/object-changes.ts';
+import { isAltered, isEdited } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, lastingOwners, namesakeIn, type Snapshot, survivesIn } from '../../watch/snapshot.ts';
 import { titlesOf } from '../../watch/words.ts';
@@ -51,7 +51,7 @@ export function lostRights({ before, after, successors, changes }: Observed): re
 }
 
 /** A token names the UID of its account. A hook gets a new one in each upgrade. */
-export function revokedTokens({ before, after, successors }: Observed): readonly Finding[] {
+export function revokedTokens({ before, after, successors, changes }: Observed): readonly Finding[] {
   return before.model.around.ofKind('ServiceAccount').flatMap((object): readonly Finding[] => {
     if (survivesIn(after, object) || namesakeIn(after, object) === undefined) return [];
     const [lasting, { name, namespace }] = [lastingOwners(before, after), object.metadata];
@@ -59,9 +59,12 @@ export function revokedTokens({ before, after, successors }: Observed): readonly
       .filter((each) => each.spec.serviceAccountName === name && each.object.metadata.namespace === namespace)
       .flatMap((each) => (lasting.has(idOf(each.object)) && grantsOf(each, before).length > 0 ? objectNameOf(each.object) : []));
     const text = `${titleOf(object)} is deleted and created again. The running pods of ${titlesOf(others)} get Unauthorized until they have a new token.`;
-    return others.length === 0
-      ? []
-      : [{ kind: 'may-fail', reason: 'permission-lost', object, others, text, advice: safe('Restart these pods afterwards') }];
+    if (others.length === 0) return [];
+    const change = changes.get(idOf(object));
+    // If its manifest is the same, each earlier upgrade has done this too.
+    const isQuestion = change !== undefined && isEdited(change);
+    const advice = safe('Restart these pods afterwards');
+    return [{ kind: 'may-fail', reason: 'permission-lost', object, others, text, advice, isQuestion }];
   });
 }
 

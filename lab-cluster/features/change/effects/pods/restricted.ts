@@ -1,12 +1,14 @@
-// Finds the containers that keep their image and lose a privilege. The run cannot tell whether they need it.
+// Finds the containers that keep their image and lose a privilege or most of their memory. The run cannot tell whether they need it.
 import type { Container } from '../../../../api/core/pod/spec/container.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
+import { milliValue } from '../../../../api/shared/quantities/quantity.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { imageOf } from '../../../../manifests/application/hazards/reading/image-facts.ts';
 import { objectNameOf } from '../../../../manifests/application/object-names.ts';
 import { isForOpenShift } from '../../../../manifests/application/openshift.ts';
 import { grouped } from '../../../../manifests/application/surroundings.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
+import type { Reason } from '../../change-types.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { titlesOf } from '../../watch/words.ts';
 
@@ -15,6 +17,7 @@ interface Restriction {
   readonly field: Path;
   /** To follow "The pods of Deployment web". */
   readonly text: string;
+  readonly reason: Reason;
 }
 
 export function restrictedPrograms(observed: Observed): readonly Finding[] {
@@ -25,19 +28,17 @@ export function restrictedPrograms(observed: Observed): readonly Finding[] {
       if (first === undefined || first.image !== container.image) return [];
       // OpenShift chooses the user, and drops capabilities in any case.
       if (imageOf(container, around).definition !== undefined || isForOpenShift(around)) return [];
-      const rules = [otherUser, readOnlyRoot, fewerCapabilities];
+      const rules = [otherUser, readOnlyRoot, fewerCapabilities, lessMemory];
       const restrictions = rules.flatMap((rule) => rule(effective(first, old), effective(container, next)) ?? []);
       return restrictions.map((each) => ({ ...each, object: next.object, field: [...path, ...each.field] }));
     }),
   );
   return [...grouped(found, ({ text }) => [text]).values()].flatMap(([first, ...rest]): readonly Finding[] => {
     if (first === undefined) return [];
-    const { object, field } = first;
+    const { object, field, reason } = first;
     const others = rest.flatMap((each) => (each.object === object ? [] : objectNameOf(each.object)));
     const text = `The pods of ${titlesOf([object, ...others])} ${first.text}.`;
-    return [
-      { kind: 'may-fail', reason: 'privilege-lost', object, fields: [field], others, subjects: [objectNameOf(object), ...others], text },
-    ];
+    return [{ kind: 'may-fail', reason, object, fields: [field], others, subjects: [objectNameOf(object), ...others], text }];
   });
 }
 
@@ -68,6 +69,17 @@ function fewerCapabilities({ securityContext: old }: Container, { securityContex
   return lost('capabilities', 'drop all capabilities. They fail if their image starts as root to change its user or the owner of files');
 }
 
+/** Authors often halve a generous limit, so only a deeper cut counts. */
+function lessMemory(old: Container, next: Container): Restriction | undefined {
+  const [oldLimit, to] = [old, next].map(({ resources }) => resources?.limits?.['memory']);
+  const from = oldLimit ?? old.resources?.requests?.['memory'];
+  // A limit of 0 is no limit.
+  if (from === undefined || to === undefined || milliValue(to) === 0 || milliValue(to) * 2 >= milliValue(from)) return undefined;
+  const before = oldLimit === undefined ? `, although they requested ${from} before` : ` instead of ${from}`;
+  const text = `now have a memory limit of ${to}${before}. They are killed if their program needs more`;
+  return { field: ['resources', 'limits', 'memory'], text, reason: 'memory-limit-too-small' };
+}
+
 function lost(field: string, text: string): Restriction {
-  return { field: ['securityContext', field], text };
+  return { field: ['securityContext', field], text, reason: 'privilege-lost' };
 }

@@ -45,7 +45,7 @@ function untriedUpdate({ previous, next, before, step }: ObjectChange, observed:
   if (fields.length === 0) return undefined;
   const when = isInvalid ? 'if your cluster has it from an earlier, valid version' : 'when it is updated in place';
   const text = `can be rejected ${when}: ${fieldsText(wanted, fields)} cannot change once the object exists.`;
-  return { reason: 'immutable-field', fields, text, isUndecided: isInvalid };
+  return { reason: 'immutable-field', fields, text };
 }
 
 function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
@@ -56,7 +56,7 @@ function pinnedValue({ before }: ObjectChange, observed: Observed): Risk {
   const fields = pinnedFields(old, next).filter((field) => !isSame(field));
   if (fields.length === 0) return undefined;
   const text = `now sets ${fieldsText(next, fields)}, which cannot change once the object exists. Unless your cluster has chosen the same value, it is rejected, or deleted by a forced update.`;
-  return { reason: 'immutable-field', fields, text, advice: safe('Compare it with the object in your cluster'), isUndecided: true };
+  return { reason: 'immutable-field', fields, text, advice: safe('Compare it with the object in your cluster') };
 }
 
 function droppedVersion({ name, previous, next, step }: ObjectChange): Risk {

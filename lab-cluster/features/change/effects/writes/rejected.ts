@@ -15,6 +15,8 @@ import { editedFields, manifestOf } from '../../watch/object-changes.ts';
 import type { Finding, Observed } from '../../watch/observed.ts';
 import { idOf, namesakeIn } from '../../watch/snapshot.ts';
 import { fieldsText, shortened, titlesOf, toolOf } from '../../watch/words.ts';
+import { withoutUnreadValues } from '../../../../base/text/quoted-input.ts';
+import { withoutSecrets } from '../../../../explain/judge/report-filter.ts';
 
 type Rejected = Extract<Step, { type: 'rejected' }>;
 
@@ -52,7 +54,11 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
   const object = manifestOf(step);
   const finding = { kind: 'rejected', object, fails: true } as const;
   if (object === undefined)
-    return { ...finding, reason: 'refused-by-tool', text: `${toolOf(step)} fails: ${shortened(observed.hide(message))}` };
+    return {
+      ...finding,
+      reason: 'refused-by-tool',
+      text: `${toolOf(step)} fails: ${shortened(withoutSecrets(withoutUnreadValues(message), observed.secrets))}`,
+    };
   const title = titleOf(object);
   if (message.includes('conversion webhook') || isSops(object) || hasPlaceholder(String(object.metadata.namespace)))
     return { kind: 'not-judged', reason: 'outside-simulation', object, text: `${title} could not be applied in the simulation.` };
@@ -71,10 +77,10 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
     return { ...finding, reason: lost.name, fields: [lost.path], text: `${title} is rejected: ${lost.because}.`, advice: lost.repair };
   // A message about a Secret can quote a value of any length, or a part of one.
   const fault = step.causes?.[0]?.message.startsWith('Required value') ? 'is required' : 'is not valid';
-  const shown = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : observed.hide(message);
+  const shown = object.kind === 'Secret' ? `${fieldsText(object, fields) || 'its content'} ${fault}.` : message;
   const refused = explainRefusal({ manifest: object, field, message: shown }, observed.next.release, observed.projects.next.definitions);
   const [problem] = refused.problems;
-  const because = observed.hide(refusalText(refused)).replace(/[^.?\u2026]$/, '$&.');
+  const because = refusalText(refused).replace(/[^.?\u2026]$/, '$&.');
   const { previous, before } = observed.changes.get(idOf(object)) ?? {};
   if (previous !== undefined && before === undefined && namesakeIn(observed.previous, previous) === undefined)
     return {
@@ -84,7 +90,6 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
       place: problem,
       text: `${title} was not valid before, and is still rejected: ${because}`,
       fails: false,
-      isUndecided: true,
     };
   return {
     ...finding,
@@ -96,7 +101,7 @@ function rejectionOf(step: Rejected, observed: Observed): Finding {
       ? safe(`The existing object still has ${fieldsText(object, fields)}. Make this change once with kubectl patch, and remove that field`)
       : by === 'tool' && field.length === 0
         ? NO_ADVICE
-        : safe(observed.hide(problem?.quickFix ?? 'Correct the manifest')),
+        : safe(problem?.quickFix ?? 'Correct the manifest'),
   };
 }
 
@@ -115,7 +120,7 @@ function ofImmutable(object: KubeObject, step: Rejected, observed: Observed): Fi
     };
   const text = `${title} is rejected: ${fieldsText(object, fields) || 'a field'} cannot change once the object exists.`;
   const [finding, doubt] = [{ reason: 'immutable-field', object, fields } as const, doubtOn(object, step)];
-  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}`, isUndecided: true };
+  if (doubt !== undefined) return { ...finding, kind: 'may-fail', text: `${text} ${doubt}` };
   return {
     ...finding,
     kind: 'rejected',

@@ -14,6 +14,8 @@ import type { Pair, Pairing } from '../pairs.ts';
 import { ownLines } from '../templates.ts';
 import { type Both, otherSide, type Version } from '../versions.ts';
 import type { Unjudged } from './unjudged-types.ts';
+import { hasValueOf, HIDDEN } from '../../../../explain/judge/hidden-secrets.ts';
+import { secretsIn } from '../written-secrets.ts';
 
 export interface Comparison extends Pairing {
   readonly versions: Both<Version>;
@@ -59,14 +61,21 @@ export function versionStep(old: unknown, next: unknown): string {
 }
 
 /** For example `: image.tag 1.2 → 1.3`. Each side is a tree of values, or its YAML text. */
-export function valuesStep(...sides: readonly [old: unknown, next: unknown]): string {
+export function valuesStep(versions: Both<Version>, ...sides: readonly [old: unknown, next: unknown]): string {
   const [old, next] = sides.map((each) => (typeof each === 'string' ? readObjects(each).objects[0] : each) ?? {});
-  const shown = (tree: unknown, path: Path) => (isPrivateField(old, path) || isPrivateField(next, path) ? undefined : valueAt(tree, path));
+  const shown = (tree: unknown, path: Path): unknown => {
+    if (isPrivateField(old, path) || isPrivateField(next, path)) return undefined;
+    const value = valueAt(tree, path);
+    // A chart can put any of its values into a Secret.
+    const isImage = path.at(-1) === 'image' || path.at(-1) === 'tag';
+    return !isImage && hasValueOf(secretsIn(versions), value) ? HIDDEN : value;
+  };
   const steps = differences(old, next).map((path) => valueStep(fieldName(next, path), shown(old, path), shown(next, path)));
   return steps.length === 0 ? '' : `: ${listed(steps, 6)}`;
 }
 
-export function fileStep({ before, after }: Both<Version>, path: string): string {
+export function fileStep(versions: Both<Version>, path: string): string {
+  const { before, after } = versions;
   if (/secret[^/]*$/i.test(path)) return '';
-  return valuesStep(before.project.files.text(after.counterpartOf(path)), after.project.files.text(path));
+  return valuesStep(versions, before.project.files.text(after.counterpartOf(path)), after.project.files.text(path));
 }

@@ -75,7 +75,7 @@ function ofOwner(comparison: Comparison, owners: Both<Owner | undefined>): reado
         ? []
         : [{ what: after === undefined ? 'is removed' : 'is new', place: lineOf(version, fieldOf(owner, ['kind'])) }]
       : [
-          ...ownChanges(version, before, after, counts),
+          ...ownChanges(versions, before, after, counts),
           ...namedChanges(comparison, after, counts),
           ...(gap ? fileChanges(versions, after) : []),
         ];
@@ -105,23 +105,23 @@ function isHidden(versions: Both<Version>, side: SideName, owner: Owner): boolea
   );
 }
 
-function ownChanges(version: Version, before: Owner, after: Owner, counts: (path: Path) => boolean): readonly Change[] {
+function ownChanges(versions: Both<Version>, before: Owner, after: Owner, counts: (path: Path) => boolean): readonly Change[] {
   const fields = differences(before.object.at('spec'), after.object.at('spec'), ['spec']).filter(counts);
   const isForValues = (step: string | number): boolean => /^(?:value|parameters$)/.test(String(step));
   const whatOf = (path: Path): string => {
     if (VERSION.test(path.join('.'))) return `changes its version${versionStep(before.object.at(...path), after.object.at(...path))}`;
     const values = path.slice(0, path.findIndex(isForValues) + 1);
     if (values.length === 0) return `changes ${path.slice(0, 2).join('.')}`;
-    return `changes its values${valuesStep(before.object.at(...values), after.object.at(...values))}`;
+    return `changes its values${valuesStep(versions, before.object.at(...values), after.object.at(...values))}`;
   };
   return [...grouped(fields, (path) => [whatOf(path)])].map(([what, [path = []]]) => ({
     what,
-    place: lineOf(version, fieldOf(after, path)),
+    place: lineOf(versions.after, fieldOf(after, path)),
   }));
 }
 
 /** In its source, or in the ConfigMaps and Secrets with its values. */
-function namedChanges({ changed }: Comparison, { object }: Owner, counts: (path: Path) => boolean): readonly Change[] {
+function namedChanges({ changed, versions }: Comparison, { object }: Owner, counts: (path: Path) => boolean): readonly Change[] {
   const references = [
     object.at('spec', 'sourceRef'),
     object.at('spec', 'chartRef'),
@@ -143,7 +143,8 @@ function namedChanges({ changed }: Comparison, { object }: Owner, counts: (path:
     if (entry === undefined || field === undefined) return [];
     const { version } = entry.member;
     const [old, next] = [before, after].map((each) => valueAt(each?.value, field));
-    const step = VERSION.test(field.join('.')) ? versionStep(old, next) : entry.kind === 'ConfigMap' ? valuesStep(old, next) : '';
+    const otherStep = (): string => (entry.kind === 'ConfigMap' ? valuesStep(versions, old, next) : '');
+    const step = VERSION.test(field.join('.')) ? versionStep(old, next) : otherStep();
     const place = lineOf(version, new Release([entry.part], version.project.namespace).placeOf(entry, field));
     return [
       {

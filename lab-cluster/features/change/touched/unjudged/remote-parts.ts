@@ -61,7 +61,7 @@ function dependencies(versions: Both<Version>, pair: Pair): readonly Unjudged[] 
     if (field === undefined) return [];
     const [was, now] = [before, after].map(({ values: [own, global] }) => ({ ...Object(own?.value), global: global?.value }));
     return item(
-      `gets other values${valuesStep(was, now)}`,
+      `gets other values${valuesStep(versions, was, now)}`,
       lineOf(versions.after, after.chart?.placeOfValue(field)) ?? lineOf(versions.before, before.chart?.placeOfValue(field)),
     );
   });

@@ -50,7 +50,8 @@ export function withMoment({ cluster }: MilestoneRun, answer: Answer): Answered 
 }
 
 export function isServed({ last: { response }, unfollowed }: Answered): boolean {
-  return response !== undefined && response.status < 400 && unfollowed?.reason !== 'loop';
+  const isDeadEnd = unfollowed !== undefined && unfollowed.reason !== 'outside';
+  return response !== undefined && response.status < 400 && !isDeadEnd;
 }
 
 /** Counts a customer whose visit has ended, for the figures and for the film. */

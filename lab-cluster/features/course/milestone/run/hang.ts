@@ -15,7 +15,10 @@ export function hang(run: MilestoneRun, members: readonly Member[]): void {
     const target = `${run.namespace}/${pod.metadata.name}/${member.placed.container.name}`;
     return [{ member, pod, order: { fault: 'hang-program', target }, restarts: restartsOf(run, pod, member) }];
   });
-  for (const { order } of victims) run.cluster.apply({ type: 'fault', order });
+  for (const { order, pod } of victims) {
+    run.cluster.apply({ type: 'fault', order });
+    run.hungPods.add(pod.metadata.uid);
+  }
   const stillHanging = (): typeof victims => victims.filter(({ member, pod, restarts }) => restartsOf(run, pod, member) === restarts);
   for (let second = 0; second < PATIENCE_MINUTES * 60 && stillHanging().length > 0; second++) run.wait(1);
   const [stuck] = stillHanging();

@@ -3,12 +3,11 @@ import type { KubeEvent } from '../../../../api/core/event/types.ts';
 import type { Service } from '../../../../api/core/service/types.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
-import { probeWaits } from '../../../../cluster/observe/probe-watch.ts';
 import { probeFieldIn, reports } from '../../../../explain/judge/kubernetes-messages.ts';
 import { titleOf } from '../../../../manifests/application/object-names.ts';
 import type { Workload } from '../../../../manifests/application/workload.ts';
 import type { Refusal } from '../../../../manifests/project/refused-file.ts';
-import { inspect } from '../../../rehearsal/run/inspect.ts';
+import { inspect, reportNewFailures } from '../../../rehearsal/run/inspect.ts';
 import { install } from '../../../rehearsal/run/install.ts';
 import { reportLateNamespaces } from '../../../rehearsal/run/late-namespaces.ts';
 import { selects } from '../../../rehearsal/run/traffic.ts';
@@ -69,7 +68,7 @@ function startWhatCanRun(run: MilestoneRun): void {
   run.waitUntil(() => run.workloads.every(isServing));
   for (const workload of run.workloads) if (!isServing(workload)) run.failed.add(run.keyOf(workload.object));
   waitUntilServing(run);
-  watchStart(run);
+  watchProbes(run);
 }
 
 export function waitUntilWorking(run: MilestoneRun): void {
@@ -79,10 +78,16 @@ export function waitUntilWorking(run: MilestoneRun): void {
   inspectObjects(run);
 }
 
-/** Waits for what comes later than the pods: load balancers, and the probes that could kill a container. */
+/** Waits for what comes later than the pods: load balancers, probes, and the exits that are already scheduled. */
 export function watchStart(run: MilestoneRun): void {
+  watchProbes(run);
+  // What needs a rejected object is bound to fail.
+  if (!run.isPartial) reportNewFailures(run);
+}
+
+function watchProbes(run: MilestoneRun): void {
   run.wait(Math.max(0, BALANCER_SECONDS - run.cluster.nowUs / 1_000_000));
-  for (const seconds of probeWaits(run.cluster, run.objects)) run.wait(seconds);
+  Array.from(run.whileAnythingIsLeft());
   refuseKillingProbes(run);
 }
 

@@ -7,7 +7,7 @@ import { adviceForFiles } from '../../../../explain/judge/why-types.ts';
 import type { PlacedContainer, Workload } from '../../../../manifests/application/workload.ts';
 import { Release } from '../../../../manifests/project/release.ts';
 import { Observations } from '../../../rehearsal/run/observations.ts';
-import { Run } from '../../../rehearsal/run/run.ts';
+import { RehearsalRun } from '../../../rehearsal/run/rehearsal-run.ts';
 import type { Symptom } from '../../../rehearsal/run/symptom.ts';
 import type { Lesson, LessonFolder } from '../../lesson.ts';
 import type { RehearsalPlan, Tier } from '../requirement.ts';
@@ -26,7 +26,7 @@ const TIMING = { startMs: 2000, stopMs: 100, rulesLagMs: 1000, balancerLagMs: 0 
 const MAX_EVENTS = 600_000;
 const MAX_PODS = 100;
 
-export class MilestoneRun extends Run {
+export class MilestoneRun extends RehearsalRun {
   readonly plan: RehearsalPlan;
   /** The learner's files. The run starts without them, so that it can do so while the learner types. */
   files: LessonFolder = {};

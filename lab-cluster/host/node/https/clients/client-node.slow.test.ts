@@ -113,11 +113,12 @@ describe('the official JavaScript client', () => {
     const log: string[] = [];
     for (const verb of ['add', 'update', 'delete'] as const) informer.on(verb, ({ metadata }) => log.push(`${verb} ${metadata?.name}`));
     // The client's documentation recommends this: after an error, start again after a while, until the server answers.
-    const startAgain = (): void => void informer.start().catch(() => setTimeout(startAgain, 50));
-    informer.on('error', () => {
+    let nextStart: NodeJS.Timeout | undefined;
+    const startAgain = (): void => {
       log.push('error');
-      startAgain();
-    });
+      nextStart = setTimeout(() => void informer.start(), 50);
+    };
+    informer.on('error', startAgain);
     await informer.start();
     expect([lists, log]).toEqual([1, ['add before']]);
     // Killing the server breaks the connection in the middle of the watch.
@@ -137,6 +138,9 @@ describe('the official JavaScript client', () => {
     await expect.poll(() => log).toContain('add after');
     await core.deleteNamespacedConfigMap({ namespace, name: 'before' });
     await expect.poll(() => log).toContain('delete before');
+    // The stop is an error too. Starting again would keep this process busy during all later test files.
+    informer.off('error', startAgain);
+    clearTimeout(nextStart);
     await informer.stop();
     expect(log.filter((line) => line === 'add before')).toHaveLength(1);
 

@@ -71,9 +71,9 @@ describe.each(['1.27', '1.30', '1.33'])('kubectl %s', (version) => {
       err: expect.stringContaining(`The connection to the server 127.0.0.1:${port} was refused - did you specify the right host or port?`),
     });
     await lab.call('restart', { process: 'kube-apiserver' });
-    await lab.call('skip', { ms: 5_000 });
-    // The API server was down so long that the nodes became NotReady. They recover with their next status.
-    await expect.poll(nodes).toMatch(/(?:^node-\d +Ready .*\n){3}/m);
+    // The outage lasted as long as kubectl ran. After a long one, the nodes turn NotReady until their kubelets have connected again.
+    await lab.call('skip', { ms: 120_000 });
+    expect(await nodes()).toMatch(/(?:^node-\d +Ready .*\n){3}/m);
   });
 });
 

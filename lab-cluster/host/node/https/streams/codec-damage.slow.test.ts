@@ -95,7 +95,7 @@ function damaged(bytes: Buffer, rng: Rng): Buffer {
 }
 
 function* pieces(bytes: Buffer, rng: Rng): Iterable<Buffer> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 1 + rng.below(40);
     yield bytes.subarray(at, end);
     at = end;

@@ -59,7 +59,7 @@ export function serveExecChannels(
   const channels = new Channels(socket, protocol);
   const sizes = new SizeReader();
   const hasStatus = /^v[45]\./.test(protocol);
-  const { inOrder, isReady } = afterClientIsReady(hasTerminal ? SENDS_SIZE_MS : CLIENT_READY_MS);
+  const { inOrder, isReady } = afterClientIsReady(ANSWERS_PING_MS);
   socket.start({
     message: (message) => {
       const { channel, data } = channels.read(message);
@@ -70,7 +70,9 @@ export function serveExecChannels(
       } else if (channel === CLOSE_CHANNEL && data[0] === STDIN) session.send({ type: 'end', stream: STDIN });
     },
     close: () => session.close(),
+    pong: () => setTimeout(isReady, hasTerminal ? SENDS_SIZE_MS : CLIENT_READY_MS),
   });
+  socket.ping();
   // An empty message tells the client that the connection works.
   const firstChannel = expected.has('stdout') ? STDOUT : expected.has('stderr') ? STDERR : STATUS_CHANNEL;
   inOrder(() => channels.send(firstChannel, Buffer.alloc(0)));
@@ -99,8 +101,13 @@ export function serveExecChannels(
   };
 }
 
-/** kubectl 1.30 discards messages that arrive before it has created its streams, which it does after the connection is open. */
+/**
+ * kubectl begins to read and creates its streams at the same time, and discards the messages of streams that it doesn't have yet.
+ * A busy computer may run it long after the handshake, so this time counts from its answer to a ping.
+ */
 const CLIENT_READY_MS = 20;
+/** For clients that answer no ping until they have a message. */
+const ANSWERS_PING_MS = 2_000;
 /** With a terminal, kubectl prints an error if the connection ends before it has sent the terminal's size. Other clients may send none. */
 const SENDS_SIZE_MS = 300;
 

@@ -26,6 +26,7 @@ function spdyText(frame: Buffer): string {
 }
 
 function socketText(frame: Buffer): string {
+  if (frame[0] === 0x89) return 'ping';
   if (frame[0] === 0x88) return `close ${frame.readUInt16BE(2)}`;
   const content = frame.subarray(frame[1] === 127 ? 10 : 2);
   return frame[0] === 0x81 ? `text ${content.toString()}` : `${content[0]}: ${short(content.toString('latin1', 1))}`;
@@ -162,13 +163,36 @@ describe('port-forward over SPDY', () => {
 });
 
 describe('exec over WebSocket', () => {
-  function exec(protocol: string, expected: readonly string[], hasTerminal = false) {
+  function connected(protocol: string, expected: readonly string[], hasTerminal = false) {
     const made = connection(socketText);
     return {
       ...made,
       server: serveExecChannels(new WebSocketConnection(made.client), { protocol, hasTerminal, expected: new Set(expected) }, made.link),
     };
   }
+
+  /** The client has answered the first ping. */
+  function exec(protocol: string, expected: readonly string[], hasTerminal = false) {
+    const made = connected(protocol, expected, hasTerminal);
+    made.client.written.splice(0);
+    made.client.receive(masked(OPCODES.pong, ''));
+    return made;
+  }
+
+  test('keeps a quick exit until a late client has had the time to create its streams', async () => {
+    const { client, server, log } = connected('v5.channel.k8s.io', ['stdout']);
+    server.take(SUCCESS);
+    expect(await log(1_000)).toEqual(['ping']);
+    client.receive(masked(OPCODES.pong, ''));
+    expect(await log(19)).toEqual([]);
+    expect(await log(1)).toEqual(['1: ', '3: {"status":"Success"}']);
+  });
+
+  test('also serves a client that answers no ping', async () => {
+    const { server, log } = connected('v5.channel.k8s.io', ['stdout']);
+    server.take(output(1, 'text'));
+    expect(await log(2_000)).toEqual(['ping', '1: ', '1: text']);
+  });
 
   test('with a terminal waits for its size, and ends with the status', async () => {
     const { client, server, log } = exec('v5.channel.k8s.io', ['stdout'], true);

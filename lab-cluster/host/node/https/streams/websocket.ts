@@ -22,6 +22,7 @@ export function handshake(headers: IncomingHttpHeaders, protocol: string): strin
 export interface MessageHandlers {
   readonly message: (data: Buffer) => void;
   readonly close: () => void;
+  readonly pong?: () => void;
 }
 
 export class WebSocketConnection {
@@ -32,7 +33,7 @@ export class WebSocketConnection {
     this.#link = link;
   }
 
-  start({ message, close }: MessageHandlers): void {
+  start({ message, close, pong }: MessageHandlers): void {
     const reader = new WebSocketReader();
     this.#link.start({
       data: (bytes) => {
@@ -41,7 +42,8 @@ export class WebSocketConnection {
           for (const { opcode, data } of reader.read(bytes)) {
             if (opcode === OPCODES.ping) this.#write(OPCODES.pong, data);
             else if (opcode === OPCODES.close) return this.close();
-            else if (opcode !== OPCODES.pong) message(data);
+            else if (opcode === OPCODES.pong) pong?.();
+            else message(data);
           }
         } catch {
           this.close(PROTOCOL_ERROR);
@@ -54,6 +56,10 @@ export class WebSocketConnection {
   /** `written` is called when the message has left this process. */
   send(data: Buffer, { isText = false, written }: { readonly isText?: boolean; readonly written?: () => void } = {}): void {
     if (!this.#isClosed) this.#write(isText ? OPCODES.text : OPCODES.binary, data, written);
+  }
+
+  ping(): void {
+    if (!this.#isClosed) this.#write(OPCODES.ping, Buffer.alloc(0));
   }
 
   close(code = NORMAL_CLOSURE): void {

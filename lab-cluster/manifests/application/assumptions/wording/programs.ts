@@ -14,13 +14,14 @@ export type Demand =
   | { readonly type: keyof typeof PLAIN_DEMANDS }
   | { readonly type: 'has-command'; readonly command: string | undefined }
   | { readonly type: 'listens'; readonly ports: readonly number[] }
-  | { readonly type: 'may-listen'; readonly ports: readonly number[]; readonly servicePort: 'any' | number | undefined }
+  | { readonly type: 'may-listen'; readonly ports: readonly number[]; readonly followsServices: boolean }
   | { readonly type: 'passes-probes'; readonly paths: readonly string[] }
   | { readonly type: 'starts-in-time'; readonly probe: string; readonly seconds: number }
   | { readonly type: 'fits-memory'; readonly memory: string }
   | { readonly type: 'runs-as'; readonly user: number };
 
 const PLAIN_DEMANDS = {
+  works: 'works',
   starts: 'starts',
   'takes-arguments': 'starts with this command line',
   succeeds: 'exits successfully',
@@ -39,8 +40,8 @@ function demandText(demand: Demand): string {
     case 'listens':
       return `listens on ${demand.ports.length === 1 ? 'port' : 'the ports'} ${demand.ports.join(', ')}`;
     case 'may-listen':
-      if (demand.servicePort === 'any') return 'keeps running (it declares no port, so kubelab answers wherever its Services send)';
-      return `keeps running (it declares no port, so kubelab answers on ${[...new Set([...demand.ports, demand.servicePort ?? []].flat())].join(', ')})`;
+      if (demand.followsServices) return 'keeps running (it declares no port, so kubelab answers wherever its Services send)';
+      return `keeps running (it declares no port, so kubelab answers on ${demand.ports.join(', ')})`;
     case 'passes-probes':
       return `passes its probes${demand.paths.length === 0 ? '' : ` at ${demand.paths.join(', ')}`}`;
     case 'starts-in-time':
@@ -96,10 +97,10 @@ export const programAssumptions = defineAssumptions({
     const source = known.length === 0 ? dockerfile : `${dockerfile}: ${known.join(', ')}`;
     return { text: `kubelab cannot run the code in ${image} (${source}), and assumes that it works`, next: BUILD_IT };
   },
-  unreadSettings({ image, ...unread }: OfImage<Record<'options' | 'files' | 'directives' | 'variables', Names>>) {
+  unreadSettings({ image, ...unread }: OfImage<Partial<Record<'options' | 'files' | 'directives' | 'variables', Names>>>) {
     const ignored = [
       ...named('option', unread.options),
-      ...unread.files.map((folder) => `the configuration in ${folder}`),
+      ...(unread.files ?? []).map((folder) => `the configuration in ${folder}`),
       ...named('directive', unread.directives),
       ...named('variable', unread.variables),
     ];
@@ -126,6 +127,6 @@ export const programAssumptions = defineAssumptions({
   }),
 });
 
-function named(noun: string, names: Names): Names {
+function named(noun: string, names: Names = []): Names {
   return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? '' : 's'} ${listed(names)}`];
 }

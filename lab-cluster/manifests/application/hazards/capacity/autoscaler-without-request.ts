@@ -73,7 +73,14 @@ export const autoscalerWithoutRequest = defineRule<Finding, HorizontalPodAutosca
         );
       });
       if (silent.includes(undefined)) continue;
-      yield { name: 'autoscaler-needs-request', outcome: 'fails', object, path, ...causes.noRequest({ resource, silent, kind, name }) };
+      yield {
+        name: 'autoscaler-needs-request',
+        outcome: 'fails',
+        restsOnAbsence: true,
+        object,
+        path,
+        ...causes.noRequest({ resource, silent, kind, name }),
+      };
       return;
     }
   },

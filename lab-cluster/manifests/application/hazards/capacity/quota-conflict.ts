@@ -99,6 +99,7 @@ function missingResources(quota: ResourceQuota, pod: Pod, { containers }: Worklo
     if (missing.length === 0 || placed === undefined) return [];
     return {
       name: 'quota-needs-resources',
+      restsOnAbsence: true,
       path: [...placed.path, 'resources'],
       ...causes.missingAmounts({ quota, missing, placed, container }),
     };

@@ -6,6 +6,7 @@ import { harmful } from '../../../../base/text/repair-harm.ts';
 import { defineWording } from '../../finding.ts';
 import type { Finding } from '../../model-types.ts';
 import { defineRule } from '../../rule.ts';
+import { workloadOf } from '../../workload.ts';
 
 const causes = defineWording({
   changingLabel: (evidence: { key: string; at: Path; object: KubeObject; labels: Readonly<Record<string, string>> }) => {
@@ -22,6 +23,14 @@ const causes = defineWording({
   },
 });
 
+/** A version label that follows no image is a constant, such as `1.0.0` in every manifest. */
+function changesWithRelease(key: string, value: string, object: KubeObject): boolean {
+  if (!/\d\.\d/.test(value)) return false;
+  if (key === 'helm.sh/chart' || key === 'chart') return true;
+  const tags = workloadOf(object)?.containers.map(({ container }) => container.image?.split(':').at(-1) ?? '') ?? [];
+  return key === 'app.kubernetes.io/version' && tags.some((tag) => tag.includes(value.replace(/^v/, '')));
+}
+
 export const releaseLabel = defineRule<Finding>({
   kinds: ['Deployment', 'StatefulSet', 'DaemonSet'],
   *find(object) {
@@ -33,7 +42,7 @@ export const releaseLabel = defineRule<Finding>({
     for (const at of paths) {
       const labels = (valueAt(object, at) ?? {}) as Labels;
       for (const [key, value] of Object.entries(labels)) {
-        if (!/^(?:helm\.sh\/chart|chart|app\.kubernetes\.io\/version)$/.test(key) || !/\d\.\d/.test(value)) continue;
+        if (!changesWithRelease(key, value, object)) continue;
         // A workload with the version in its name is replaced instead of changed.
         if (object.metadata.name.replace(/\D/g, '').includes(value.replace(/\D/g, ''))) continue;
         yield {

@@ -79,10 +79,9 @@ export const resourceAmounts = defineRule<Finding>(
     const list = requests['cpu'] === undefined ? 'limits' : 'requests';
     const cpu = requests['cpu'] ?? limits['cpu'];
     const tooLarge = { name: 'wrong-unit', outcome: 'may-fail', ...causes.findsNoNode(), stopsPod: 'at-start' } as const;
-    // Round numbers such as 250 are meant as thousandths. Other large ones are meant for large machines.
-    if (cpu !== undefined && wholeValue(cpu) >= MIN_ODD_CORES && /^\d*[05]0$|[kMGi]$/.test(cpu)) {
+    const value = cpu === undefined ? undefined : meantCpu(cpu);
+    if (cpu !== undefined && value !== undefined) {
       const path = [...at, list, 'cpu'];
-      const value = `${/[MGi]/.test(cpu) ? Number.parseFloat(cpu) : wholeValue(cpu)}${cpu.includes('G') ? '' : 'm'}`;
       yield { ...tooLarge, path, ...causes.wholeCores({ cpu, path, value }) };
     }
     if (wholeValue(requests['memory']) > MAX_MEMORY_BYTES) {
@@ -91,6 +90,13 @@ export const resourceAmounts = defineRule<Finding>(
     if (wholeValue(limits['memory']) > 0) yield* smallLimit(limits['memory'] ?? '', placed, workload, around);
   }),
 );
+
+/** Round numbers such as 250 are meant as thousandths. Undefined for other amounts, because large machines may need them. */
+export function meantCpu(cpu: string): string | undefined {
+  if (wholeValue(cpu) < MIN_ODD_CORES || !/^\d*[05]0$|[kMGi]$/.test(cpu)) return undefined;
+  const number = /[MGi]/.test(cpu) ? Number.parseFloat(cpu) : wholeValue(cpu);
+  return cpu.includes('G') ? String(number) : `${number}m`;
+}
 
 function* smallLimit(limit: string, placed: PlacedContainer, workload: Workload, around: Surroundings): Iterable<Hazard> {
   const { container } = placed;

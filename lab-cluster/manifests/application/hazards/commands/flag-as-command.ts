@@ -24,6 +24,10 @@ const causes = defineWording({
         ? { ...safe('Add command: [sh]'), edits: [{ op: 'set', path: [...path, 'command'], value: ['sh'] }] }
         : safe('Name the program in command'),
   }),
+  replacedCommand: ({ dockerfile }: { dockerfile: string }) => ({
+    because: `${dockerfile} has no ENTRYPOINT, so args replace its whole CMD, and their first item is an option instead of a program`,
+    repair: safe('Name the program in command, or change CMD to ENTRYPOINT in the Dockerfile'),
+  }),
 });
 
 export const flagAsCommand = defineRule<Finding>(
@@ -35,6 +39,13 @@ export const flagAsCommand = defineRule<Finding>(
     }
     if (program !== undefined || container.args?.[0]?.startsWith('-') !== true) return;
     const image = imageOf(container, around);
+    const project = image.traits?.project;
+    if (project?.lacksEntrypoint === true) {
+      // The real image may come from another Dockerfile.
+      const outcome = project.isNameGuessed ? 'may-fail' : 'fails';
+      yield { ...effect, outcome, path: [...path, 'args', 0], ...causes.replacedCommand(project) };
+      return;
+    }
     if (!isBaseSystem(image) || image.definition?.tools.includes('docker-entrypoint.sh') === true) return;
     yield { ...effect, path: [...path, 'args', 0], ...causes.noEntryPoint({ image, container, path }) };
   }),

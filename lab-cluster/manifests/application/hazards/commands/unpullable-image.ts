@@ -57,7 +57,7 @@ export const unpullableImage = defineRule<Finding>(
       yield { ...effect, ...causes.imageTypo({ written, near, value, path, image }) };
       // Tools such as Kustomize and Skaffold replace names without a tag.
     } else if (policy === 'Always' && found.digest === '' && image.includes(':') && image !== SCAFFOLD) {
-      yield { ...effect, ...causes.alwaysPulled({ written, tag: found.tag, policyPath }) };
+      yield { ...effect, about: [image], ...causes.alwaysPulled({ written, tag: found.tag, policyPath }) };
     }
   }),
 );

@@ -5,7 +5,15 @@ import type { Ingress } from '../../../../api/networking/ingress/types.ts';
 import type { Path } from '../../../../api/shared/schema/field-path.ts';
 import { listed } from '../../../../base/text/phrases.ts';
 import { safe } from '../../../../base/text/repair-harm.ts';
-import { invalidAnnotation, PREFIX, routerSettingsOf, usedEntryPoints } from '../../../../unix/servers/traefik/rules/annotations.ts';
+import {
+  impossibleMiddleware,
+  invalidAnnotation,
+  type MiddlewareName,
+  OWN_PROVIDER,
+  PREFIX,
+  routerSettingsOf,
+  usedEntryPoints,
+} from '../../../../unix/servers/traefik/rules/annotations.ts';
 import type { EntryPoint } from '../../../../unix/servers/traefik/rules/options.ts';
 import { usesHttps } from '../../entrances/entrances-of.ts';
 import { defineWording } from '../../finding.ts';
@@ -59,6 +67,17 @@ const causes = defineWording({
     state: NONE,
     because: `Traefik has no entry point ${listed(named)}, only ${listed(known)}`,
     repair: safe('Write one of these names, or remove the annotation'),
+  }),
+  noMiddleware: ({ name, provider }: MiddlewareName) => ({
+    state: NONE,
+    because:
+      provider === OWN_PROVIDER
+        ? `the middleware ${name} names no provider that has middlewares, so Traefik ignores the Ingress`
+        : `the middleware ${name} comes from the provider ${provider}, which is off, so Traefik ignores the Ingress`,
+    repair:
+      provider === OWN_PROVIDER
+        ? safe(`For a Middleware object, write NAMESPACE-${name}@kubernetescrd`)
+        : safe(`Correct the name after the @, or start Traefik with --providers.${provider}`),
   }),
   unknownMatcher: ({ matcher }: { matcher: string }) => ({
     state: SOME,
@@ -144,6 +163,12 @@ export const ignoredByTraefik: Rule<Finding> = forTraefik(function* (ingress, { 
   if (workload !== undefined && usedEntryPoints(settings, options.entryPoints).length === 0 && settings.entryPoints.length > 0) {
     const words = causes.unknownEntryPoint({ named: settings.entryPoints, known: options.entryPoints.map((each) => each.name) });
     return yield { name, outcome: 'fails', path: ['metadata', 'annotations', `${PREFIX}router.entrypoints`], ...words };
+  }
+  const middleware = impossibleMiddleware(annotations, options.ingress?.providers ?? []);
+  const knowsProviders = workload !== undefined && !isGuessed;
+  if (middleware !== undefined && (knowsProviders || middleware.provider === OWN_PROVIDER)) {
+    const path = ['metadata', 'annotations', `${PREFIX}router.middlewares`];
+    return yield { name, outcome: 'fails', path, ...causes.noMiddleware(middleware) };
   }
   yield* withoutHttps(ingress, options.entryPoints);
   const { pathMatcher: matcher } = settings;

@@ -16,6 +16,7 @@ import { forContainers, type Hazard } from '../reading/pod-rule.ts';
 const SYSTEM_FOLDERS = new Set(['/', '/bin', '/etc', '/lib', '/usr', '/usr/bin', '/usr/lib']);
 const PROGRAM_FOLDERS = new Set(['/app', '/usr/src/app', '/opt/app', '/home/node/app']);
 const SETTINGS_FILE = /\.(?:conf|cnf|cfg|ya?ml|json|properties|ini|xml|toml|env|config)$/;
+const VARIABLE_NAME = /^[A-Z][A-Z\d_]*$/;
 
 /** Image, folder, and the files of that folder without which the image does not start. */
 const NEEDED_FILES: readonly (readonly [RegExp, string, readonly string[]])[] = [
@@ -137,7 +138,7 @@ function hiddenFiles(mount: Mount, placed: PlacedContainer, workload: Workload, 
     definition === undefined &&
     PROGRAM_FOLDERS.has(at) &&
     container.command === undefined &&
-    [...files.keys()].every((key) => SETTINGS_FILE.test(key))
+    [...files.keys()].every((key) => SETTINGS_FILE.test(key) || VARIABLE_NAME.test(key))
   )
     return hides('program', 'may-fail');
   // The rule for image files reports the conditions that they describe.

@@ -20,8 +20,6 @@ export interface Settings {
 export interface Installation {
   /** `1.15.1`. Any other text stands for the newest release. */
   readonly release?: string | undefined;
-  /** True in a history from before the correction DotsInIngressPaths. */
-  readonly allowsDotsInEveryRelease?: boolean;
   readonly argv?: readonly string[];
   /** The data of its ConfigMap. */
   readonly data?: Readonly<Record<string, string>> | undefined;
@@ -49,7 +47,7 @@ export const simulatedKeys: ReadonlySet<string> = new Set([
   'ssl-protocols',
 ]);
 
-export function settingsOf({ release = '', argv = [], data = {}, allowsDotsInEveryRelease = false }: Installation): Settings {
+export function settingsOf({ release = '', argv = [], data = {} }: Installation): Settings {
   const [, major, minor] = /^(\d+)\.(\d+)/.exec(release) ?? [];
   const isSince = (first: number): boolean => major === undefined || Number(major) * 1000 + Number(minor) >= 1000 + first;
   const flag = (key: string, unset: boolean): boolean => (data[key] === undefined ? unset : isTrue(data[key]));
@@ -60,7 +58,7 @@ export function settingsOf({ release = '', argv = [], data = {}, allowsDotsInEve
     allowsSnippets: flag('allow-snippet-annotations', !isSince(9)),
     allowsCriticalRisk: risk.toLowerCase() === 'critical',
     hasStrictPaths: flag('strict-validate-path-type', isSince(12)),
-    allowsDotsInPaths: allowsDotsInEveryRelease || allowsDots(release),
+    allowsDotsInPaths: allowsDots(release),
     validatesAnnotations,
     allowsOtherNamespaces: flag('allow-cross-namespace-resources', !isSince(12)),
     sendsHsts: flag('hsts', true),

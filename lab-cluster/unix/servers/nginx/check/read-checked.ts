@@ -2,7 +2,7 @@
 import { distance } from '../../../../base/text/commands/suggestions.ts';
 import type { Bytes, Process } from '../../../program.ts';
 import { ConfigurationError, type Directive, type Inspector, readConfiguration, reject } from '../configuration.ts';
-import { checkDirectives, isCovered } from '../directives.ts';
+import { isCovered } from '../directives.ts';
 import { isBefore } from '../tls-versions.ts';
 import { checkArguments } from './arguments.ts';
 import { allForms, type Context, type Form, isOfLoadableModule, isOfUncheckedModule } from './directive-table.ts';
@@ -39,17 +39,12 @@ const CONTEXTS: Readonly<Record<string, Context>> = {
 const ANYTHING: Inspector = { inspect: () => ANYTHING };
 
 export function readChecked(process: Process, path: Bytes): Checked {
-  const { files, system } = process;
-  if (!system.isCorrected('CheckedNginxConfiguration')) {
-    const directives = readConfiguration(files, path);
-    return { directives, warnings: checkDirectives(directives) };
-  }
   try {
     return readStrictly(process, path);
   } catch (error) {
     if (!(error instanceof ConfigurationError) || !mayScriptRepair(process)) throw error;
     const warning = `the scripts in ${SCRIPTS}, and assumes that they repair this: ${error.message}`;
-    return { directives: readConfiguration(files, path), warnings: [warning] };
+    return { directives: readConfiguration(process.files, path), warnings: [warning] };
   }
 }
 
@@ -73,7 +68,6 @@ function readStrictly(process: Process, path: Bytes): Checked {
   // Simplified: the image's own command has `-g "daemon off;"`, but here it looks like a plain `nginx`.
   if (daemon && process.pid === process.system.firstPid && process.argv.length === 1)
     warnings.push(`the directive "daemon" in ${daemon.at}, which is a duplicate with the image's default command`);
-  if (!process.system.isCorrected('NginxResolversAndValues')) return { directives, warnings };
   return { directives, warnings, unchecked: seen.filter((each) => hasUncheckedValue(each, process.files, path.replace(/\/[^/]*$/, ''))) };
 }
 

@@ -16,6 +16,12 @@ export interface RouterSettings {
   readonly pathMatcher: string;
 }
 
+export interface MiddlewareName {
+  readonly name: string;
+  readonly provider: string;
+}
+
+export const OWN_PROVIDER = 'kubernetes';
 const BOOLEAN = /^(?:[01tf]|true|false)$/i;
 const NUMBER = /^[-+]?\d+$/;
 const ANY = /(?:)/;
@@ -54,6 +60,20 @@ export function invalidAnnotation(section: keyof typeof NAMES, annotations: Anno
   return Object.entries(annotations).find(
     ([key, value]) => key.startsWith(start) && !isValid(key.slice(start.length).toLowerCase(), value),
   )?.[0];
+}
+
+/**
+ * The first middleware of an Ingress that cannot exist, because its provider is off. Traefik then leaves out the routers of that Ingress.
+ * A name without `@` belongs to the provider of Ingresses, which has no middlewares.
+ * Simplified: one from a file may always exist, because a stand-in for Traefik lacks the files of the real installation.
+ */
+export function impossibleMiddleware(annotations: Annotations, providers: readonly string[]): MiddlewareName | undefined {
+  return itemsOf(ownValues(annotations).get('router.middlewares'))
+    .map((written): MiddlewareName => {
+      const [name = '', provider = OWN_PROVIDER] = written.split('@');
+      return { name, provider };
+    })
+    .find(({ provider }) => !['internal', 'file', ...providers].includes(provider.replace(/^plugin-.*/, 'plugin')));
 }
 
 export function isSimulated(key: string): boolean {

@@ -34,6 +34,8 @@ export interface IngressOptions {
   readonly allowsExternalNames: boolean;
   readonly hasStrictPrefixes: boolean;
   readonly published: Published | undefined;
+  /** The names of the other providers that are on, in lower case. A middleware comes from one of them. */
+  readonly providers: readonly string[];
 }
 
 /** Where the address in the status of an Ingress comes from. */
@@ -145,7 +147,13 @@ function ingressOptionsOf(values: OptionValues): IngressOptions {
     allowsExternalNames: has('allowexternalnameservices'),
     hasStrictPrefixes: has('strictprefixmatching'),
     published: endpointOf(values),
+    providers: providersOf(values),
   };
+}
+
+function providersOf(values: OptionValues): readonly string[] {
+  const named = [...values.keys()].flatMap((option) => /^providers\.([^.]+)/.exec(option)?.[1] ?? []);
+  return [...new Set(named)].filter((name) => `providers.${name}` !== INGRESS && isOn(values, `providers.${name}`));
 }
 
 function endpointOf(values: OptionValues): Published | undefined {

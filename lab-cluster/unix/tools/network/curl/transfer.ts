@@ -187,8 +187,7 @@ export class Transfer {
 
   *#resolve(url: Url): Task<Bytes> {
     const { host, port } = url;
-    const limitMs = this.#process.system.isCorrected('CurlLookupDeadline') ? this.#msToConnect : undefined;
-    const found = yield* resolveHostWithin(this.#process, host, limitMs);
+    const found = yield* resolveHostWithin(this.#process, host, this.#msToConnect);
     if (found === undefined) throw new ToolFailure(`Resolving timed out after ${this.#ms} milliseconds`, 28);
     if (!found.ok && WITHOUT_HTTP.test(host))
       yield* this.#process.notSimulated(`HTTP requests to ${host}. Use docker, podman or helm`, 'Warning: ');

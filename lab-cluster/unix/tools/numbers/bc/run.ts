@@ -164,7 +164,7 @@ export class BcRun {
       case '-':
         return subtract(a, b);
       case '*':
-        checkOperation(this.#io.process.system, operator, a, b);
+        checkOperation(operator, a, b);
         return multiply(a, b, scale);
       case '/':
         return exact(divide(a, b, scale));
@@ -172,7 +172,7 @@ export class BcRun {
         return exact(remainder(a, b, scale));
       case '^':
         if (Math.abs(toInteger(b)) > MAX_EXPONENT) throw new ToolFailure('exponent too large');
-        checkOperation(this.#io.process.system, operator, a, b);
+        checkOperation(operator, a, b);
         return exact(power(a, toInteger(b), scale));
       case '&&':
         return whole(Number(a.units !== 0n && b.units !== 0n));
@@ -191,7 +191,7 @@ export class BcRun {
     const defined = this.#functions.get(name);
     if (defined !== undefined) return yield* this.#callDefined(defined, given);
     if (name === 'sqrt') {
-      checkRoot(this.#io.process.system, first);
+      checkRoot(first);
       const root = squareRoot(first, scale);
       if (root === undefined) throw new ToolFailure('negative number');
       return root;
@@ -200,7 +200,7 @@ export class BcRun {
     if (name === 'scale') return whole(first.scale);
     const library = this.#hasLibrary ? mathFunctions[name] : undefined;
     if (library === undefined) throw new ToolFailure('undefined function');
-    checkSeries(this.#io.process.system, name, first, scale);
+    checkSeries(name, first, scale);
     yield* this.#io.process.work(scale);
     return library(first, scale);
   }
@@ -228,7 +228,7 @@ export class BcRun {
   }
 
   #text(value: Decimal): string {
-    return printChecked(this.#io.process.system, value, toInteger(this.#get('obase')));
+    return printChecked(value, toInteger(this.#get('obase')));
   }
 }
 

@@ -12,7 +12,7 @@ import { replaceMatches } from './replace.ts';
 import { compilePlace, compileRegexOperand, findCell, type Scope } from './scope.ts';
 import type { Expression, LValue } from './syntax.ts';
 import { inputValue, NumericText, toNumber, unset, type Value } from './value.ts';
-import { hasSizeLimits, MAX_LINES, refuseSize } from '../../../size-limits.ts';
+import { MAX_LINES, refuseSize } from '../../../size-limits.ts';
 
 type Call = Extract<Expression, { kind: 'builtin' }>;
 
@@ -163,9 +163,8 @@ function compileSplit([text, target, separator]: readonly Expression[], scope: S
         : lift(scope.compile(separator, scope), (value) => runtime.text(value));
   return lift2(scope.compile(text, scope), splitter, (value, by) => {
     const array = arrayOf(find());
-    const { system } = runtime.io.process;
-    const parts = splitFields(runtime.text(value), by, hasSizeLimits(system) ? MAX_LINES + 1 : undefined);
-    if (parts.length > MAX_LINES) refuseSize(system, 'a split into more than 2 million parts');
+    const parts = splitFields(runtime.text(value), by, MAX_LINES + 1);
+    if (parts.length > MAX_LINES) refuseSize('a split into more than 2 million parts');
     array.clear();
     for (const [index, part] of parts.entries()) array.set(`${index + 1}`, inputValue(part));
     return parts.length;

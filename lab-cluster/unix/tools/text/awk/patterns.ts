@@ -25,7 +25,7 @@ export function splitFields(text: Bytes, separator: Bytes | Regex, most = 2 ** 3
 function splitByRegex(text: Bytes, regex: Regex, most: number): readonly Bytes[] {
   const fields: Bytes[] = [];
   let start = 0;
-  for (let at = 0; at <= text.length && fields.length < most; ) {
+  for (let at = 0; at <= text.length && fields.length < most;) {
     const found = regex.find(text, at);
     if (found === undefined) break;
     if (found.end === found.start) {

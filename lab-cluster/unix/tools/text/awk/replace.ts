@@ -15,7 +15,7 @@ export function replaceMatches(text: Bytes, regex: Regex, options: ReplaceOption
   const parts: Bytes[] = [];
   let count = 0;
   let copied = 0;
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     const found = regex.find(text, at);
     if (found === undefined) break;
     count += 1;

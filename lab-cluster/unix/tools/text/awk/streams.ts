@@ -1,6 +1,6 @@
 // The files and commands that an awk program reads and writes besides its input.
 import type { Task } from '../../../../base/sim/sim.ts';
-import { errorText } from '../../../files/error-text.ts';
+import { errorText, isDiskFull } from '../../../files/error-text.ts';
 import type { Bytes, Child, OpenFile } from '../../../program.ts';
 import { ToolFailure } from '../../../text/tool-failure.ts';
 import type { ToolIo } from '../../../text/tool-io.ts';
@@ -111,5 +111,6 @@ export class AwkStreams {
 function* flushStream(stream: OutputStream): Task<void> {
   const text = stream.pending;
   stream.pending = '';
-  if (text !== '') yield* stream.file.write(text);
+  const written = text === '' ? undefined : yield* stream.file.write(text);
+  if (written?.ok === false && isDiskFull(written.error)) throw new ToolFailure(`write error: ${errorText(written.error)}`);
 }

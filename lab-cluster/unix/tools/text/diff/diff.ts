@@ -155,7 +155,7 @@ class Differ {
     const comparison = this.#comparison;
     if (options.has('y')) {
       const width = parseCount(options.value('W') ?? '130', 1);
-      checkWidth(this.#io.process.system, width);
+      checkWidth(width);
       return sideBySide(texts, width, options.has('='));
     }
     if (this.#isUnified) return unifiedDiff(texts, comparison.context);

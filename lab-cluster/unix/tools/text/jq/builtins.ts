@@ -169,7 +169,7 @@ const filterFunctions: Readonly<Record<string, Builtin>> = {
     }
   },
   *'until/2'(call) {
-    for (let item = call.input; ; ) {
+    for (let item = call.input; ;) {
       const [stop] = call.evaluate(argument(call, 0), item);
       if (stop === undefined || isTruthy(stop.value)) {
         yield item;

@@ -33,7 +33,7 @@ export const perl = defineTool({
       yield* process.complain(`Can't open perl script "${file}": No such file or directory\n`);
       return 2;
     }
-    const found = programIn(process.argv, (limit) => refuseSize(process.system, limit));
+    const found = programIn(process.argv, (limit) => refuseSize(limit));
     if (found === undefined) {
       yield* process.notSimulated({ only: "short programs such as `perl -le 'print 2 ** 10'`" }, 'perl: ');
       return 1;

@@ -66,9 +66,9 @@ export class SedOutputs {
   }
 
   *writeLine(path: Bytes, line: Bytes): Task<void> {
-    if (path === '/dev/stdout') this.#io.print(`${line}\n`);
-    else yield* this.#files.get(path)?.write(`${line}\n`) ?? nothing();
+    if (path === '/dev/stdout') return this.#io.print(`${line}\n`);
+    const file = this.#files.get(path);
+    const written = file && (yield* file.write(`${line}\n`));
+    if (written?.ok === false) throw new ToolFailure(`couldn't write to ${path}: ${errorText(written.error)}`, 4);
   }
 }
-
-function* nothing(): Task<void> {}

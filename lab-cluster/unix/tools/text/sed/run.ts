@@ -38,7 +38,7 @@ export class SedRun {
   }
 
   *run(): Task<void> {
-    for (let keepsPattern = false; ; ) {
+    for (let keepsPattern = false; ;) {
       if (!keepsPattern) {
         const line = yield* this.#input.next();
         if (line === undefined) return;
@@ -254,7 +254,7 @@ export class SedRun {
     const parts: Bytes[] = [];
     let copied = 0;
     let count = 0;
-    for (let at = 0, lastEnd = -1; at <= pattern.length; ) {
+    for (let at = 0, lastEnd = -1; at <= pattern.length;) {
       const found = used.find(pattern, at);
       if (found === undefined) break;
       const isEmpty = found.end === found.start;

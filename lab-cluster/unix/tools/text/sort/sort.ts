@@ -49,7 +49,7 @@ const run = textTool({
     for (const path of options.operands.length === 0 ? ['-'] : options.operands) {
       const reader = io.lines(io.openOrFail(path), newline);
       for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next())
-        checkLines(io.process.system, lines.push({ line, keys: readKeys(line) }));
+        checkLines(lines.push({ line, keys: readKeys(line) }));
     }
     yield* io.process.work(lines.length * Math.ceil(Math.log2(lines.length + 1)));
     const comparators = keys.map((key) => compareWith(key.flags));

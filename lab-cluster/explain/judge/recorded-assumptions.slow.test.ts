@@ -1,0 +1,88 @@
+// Tests that the judge's assumptions follow what the runtime has recorded, also after a reload.
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Cluster } from '../../cluster/cluster-types.ts';
+import { apply, workload } from '../../testing/fixtures/flow-scenarios.ts';
+import { finishReload, resumed } from '../../testing/fixtures/reload.ts';
+import { nginx, service, startScenario } from '../../testing/fixtures/request-scenarios.ts';
+
+const OPTIONS = { seed: 1, workers: 1 };
+const DEMANDS = [
+  'args: [--fast], ports: [{containerPort: 81}, {containerPort: 53, protocol: UDP}], resources: {limits: {memory: 64Mi}}',
+  'livenessProbe: {httpGet: {port: 81, path: /live, scheme: HTTPS}}, securityContext: {runAsNonRoot: true, readOnlyRootFilesystem: true}',
+].join(', ');
+const clusters = new Map<string, Cluster>();
+
+function job(name: string, container: string): string {
+  const spec = `{template: {spec: {restartPolicy: Never, containers: [{name: main, ${container}}]}}}`;
+  return `apiVersion: batch/v1\nkind: Job\nmetadata: {name: ${name}}\nspec: ${spec}`;
+}
+
+function caller(name: string, host: string): string {
+  return job(name, `image: busybox, command: [wget, -qO-, "http://${host}/"]`);
+}
+
+beforeAll(() => {
+  const servers = apply(
+    workload('Deployment', 'api', 'image: "ghcr.io/acme/api:1", ports: [{containerPort: 8080}]'),
+    workload('Deployment', 'silent', 'image: "ghcr.io/acme/api:1"'),
+    workload('Deployment', 'demanding', `image: "ghcr.io/acme/api:1", ${DEMANDS}`),
+    workload('Deployment', 'shell', 'image: "ghcr.io/acme/api:1", command: [sh, -c, "exec ./server"]'),
+    workload('Deployment', 'cache', 'image: memcached, args: [-m, "64"]'),
+    workload('Deployment', 'scripted', 'image: redis, command: [sh, -c, "redis-server --cluster-enabled yes"]'),
+    workload('Deployment', 'checked', 'image: redis, args: [--maxmemory, 256mb]'),
+    workload('Deployment', 'metrics', 'image: prom/prometheus, args: [--web.password=secret]'),
+    workload('Deployment', 'described', 'image: luksa/kubia'),
+    workload('Deployment', 'broken-tag', 'image: "luksa/kubia:v3"'),
+    nginx('web', 80, 'return 200 "Hello";'),
+    service('api', 'port: 80, targetPort: 8080'),
+    service('cache', 'port: 11211'),
+    service('web', 'port: 80'),
+  );
+  const jobs = apply(
+    caller('calls-placeholder', 'api'),
+    caller('calls-nginx', 'web'),
+    job('unknown', 'image: "ghcr.io/acme/task:1"'),
+    job('foreign', 'image: eclipse-temurin, command: [/app/migrate]'),
+  );
+  const { cluster } = startScenario({ options: OPTIONS, setup: `${servers}\nsleep 90\n${jobs}\nsleep 60` });
+  clusters.set('before', cluster);
+  const reloaded = finishReload(resumed(cluster, OPTIONS));
+  reloaded.runUntil(reloaded.nowUs + 20_000_000);
+  clusters.set('after', reloaded);
+});
+
+describe.each(['before', 'after'])('%s a reload', (moment) => {
+  const assumed = (plural: string, name: string): readonly string[] | undefined =>
+    clusters.get(moment)?.why(`${plural}/default/${name}`)?.assumed;
+
+  test.each([
+    ['deployments', 'api', 'starts and listens on port 8080'],
+    ['services', 'api', 'starts and listens on port 8080'],
+    ['deployments', 'silent', 'it declares no port, so kubelab answers wherever its Services send'],
+    [
+      'deployments',
+      'demanding',
+      'starts with this command line, listens on port 81, speaks HTTPS, passes its probes at /live, is up within the 30 s',
+    ],
+    ['deployments', 'demanding', 'needs at most 64Mi of memory, writes nothing to its read-only root file system and has a numeric user'],
+    ['deployments', 'shell', 'has sh and the programs that it starts'],
+    ['deployments', 'cache', 'ignores the option -m'],
+    ['services', 'cache', 'ignores the option -m'],
+    ['deployments', 'scripted', 'ignores the option --cluster-enabled'],
+    ['deployments', 'metrics', 'ignores the option --web.password,'],
+    ['deployments', 'broken-tag', 'knows only other tags of luksa/kubia:v3'],
+    ['jobs', 'unknown', 'starts and exits successfully'],
+    ['jobs', 'foreign', 'does not know the program that container main starts in eclipse-temurin'],
+    ['jobs', 'calls-placeholder', 'the program behind Service api, and has made up its answers'],
+  ])('%s/%s assumes: %s', (plural, name, text) => {
+    expect(assumed(plural, name)).toEqual([expect.stringContaining(text)]);
+  });
+
+  test.each([
+    ['deployments', 'checked'],
+    ['deployments', 'described'],
+    ['jobs', 'calls-nginx'],
+  ])('%s/%s assumes nothing', (plural, name) => {
+    expect(assumed(plural, name)).toEqual([]);
+  });
+});

@@ -1,0 +1,263 @@
+// Tests that `try` and the start of `test` give the same result, and that neither passes files which disagree.
+import { describe, expect, test } from 'vitest';
+import { flowClaim, flowIngress, flowManifest, flowService, flowWorkload, mounting } from '../../../manifests/project/needs/testing.ts';
+import { readProject } from '../../../manifests/project/read-project.ts';
+import { filesInMemory } from '../../../clients/rendering/files-in-memory.ts';
+import { rehearseFiles } from '../../rehearsal/callers/rehearse-files.ts';
+import type { Report } from '../../rehearsal/rehearsal-types.ts';
+import { tryProject } from '../../try/try-project.ts';
+import type { TryReport } from '../../try/try-types.ts';
+import { parseConfirm } from '../../cluster-commands/confirm.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+async function reportsOf(documents: readonly string[], others: Files = {}): Promise<{ tried: TryReport; tested: Report }> {
+  const texts = Object.entries({ 'app.yaml': documents.join('\n---\n'), ...others });
+  const files = filesInMemory(Object.fromEntries(texts.map(([path, text]) => [`/app/${path}`, `${text}\n`])));
+  const project = readProject({ paths: ['/app'] }, files);
+  const showPath = (path: string): string => path.replace('/app/', '');
+  const tried = await tryProject({ project, cluster: {}, ignored: [], showPath, progress: () => undefined });
+  const { result: tested } = await rehearseFiles({ paths: ['/app'], from: [], only: ['start'] }, files, () => 'continue');
+  if (tried.type !== 'report' || tested.type !== 'report') throw new Error('the files were refused');
+  return { tried: tried.report, tested: tested.report };
+}
+
+async function expectTitle(title: TryReport['title'], documents: readonly string[], others?: Files): Promise<TryReport> {
+  const { tried, tested } = await reportsOf(documents, others);
+  expect({ try: tried.title, test: tested.title }).toEqual({ try: title, test: title });
+  return tried;
+}
+
+const OWN_IMAGE = 'ghcr.io/acme/orders:3';
+const PORT = 'ports: [{ containerPort: 80 }]';
+const SECRET = 'env: [{ name: TOKEN, valueFrom: { secretKeyRef: { name: login, key: token } } }]';
+
+describe.each([
+  { image: 'nginx:1.27', working: 'It runs', wrongPort: 'Broken' },
+  { image: OWN_IMAGE, working: 'The wiring holds', wrongPort: 'Open questions' },
+] as const)('with the image $image', ({ image, working, wrongPort }) => {
+  const application = [
+    flowWorkload('web', { image, container: `${PORT},\n  readinessProbe: { httpGet: { path: /, port: 80 } },\n  ${SECRET}` }),
+    flowService('web', 'web', 'ports: [{ port: 80, targetPort: 80 }]'),
+    flowManifest('Secret', 'login', 'stringData: { token: green-pear-7 }'),
+  ];
+
+  test(`files that agree give "${working}"`, () => expectTitle(working, application));
+
+  test.each([
+    ['targetPort', 'targetPort: 80', 'targetPort: 8000', wrongPort],
+    ['probe port', 'path: /, port: 80', 'path: /, port: 9000', wrongPort],
+    ['label', 'selector: { app: web }', 'selector: { app: shop }', 'Broken'],
+    ['key', 'key: token', 'key: password', 'Broken'],
+    ['Secret name', 'name: login, key', 'name: credentials, key', 'Open questions'],
+  ] as const)('a wrong %s does not pass', async (_, right, wrong, title) => {
+    const edited = application.map((text) => text.replace(right, wrong));
+    await expectTitle(title, edited);
+  });
+});
+
+test('a question about a port names both lines', async () => {
+  const application = [flowWorkload('web', { image: OWN_IMAGE, container: PORT }), flowService('web', 'web', 'ports: [{ port: 8000 }]')];
+  const { questions } = await expectTitle('Open questions', application);
+  const places = [
+    { file: 'app.yaml', line: 12 },
+    { file: 'app.yaml', line: 6 },
+  ];
+  expect(questions).toMatchObject([{ type: 'disagreement', places }]);
+});
+
+test.each([
+  ['Secret/default/login', [flowWorkload('web', { container: SECRET })]],
+  ['ConfigMap/default/look', [flowWorkload('web', { container: 'envFrom: [{ configMapRef: { name: look } }]' })]],
+  ['PersistentVolumeClaim/default/uploads', [flowWorkload('web', mounting('persistentVolumeClaim: { claimName: uploads }'))]],
+  ['ServiceAccount/default/robot', [flowWorkload('web', { pod: 'serviceAccountName: robot' })]],
+  ['Service/default/payments', [flowWorkload('web'), flowService('web'), flowIngress('shop', 'payments')]],
+])('%s is a question until the config confirms it', async (need, application) => {
+  const { questions } = await expectTitle('Open questions', application);
+  expect(questions).toMatchObject([{ type: 'stand-in', need }]);
+  expect(parseConfirm([need])).toMatchObject({ needs: [need] });
+  const { tried, tested } = await reportsOf(application, { '.kubelab/config.yaml': `needs: { ${need}: true }` });
+  expect({ try: tried.outcome, test: tested.outcome }).toEqual({ try: 'passed', test: 'passed' });
+});
+
+test('an ingress controller, a StorageClass and a local image are needs, and no questions', async () => {
+  const { container, pod } = mounting('persistentVolumeClaim: { claimName: files }');
+  const web = flowWorkload('web', { image: 'shop-web:1', container: `${PORT}, ${container}`, pod });
+  const application = [
+    web,
+    flowService('web'),
+    flowIngress('shop', 'web', 'ingressClassName: nginx'),
+    flowClaim('files', 'storageClassName: fast'),
+  ];
+  const { needs, caveat } = await expectTitle('The wiring holds', application);
+  expect(needs.map(({ kind }) => kind)).toEqual(['StorageClass', 'IngressClass', 'image']);
+  expect(caveat).toBe("kubelab didn't run the code of Deployment web.");
+});
+
+describe('with a confirmed Secret', () => {
+  const config = { '.kubelab/config.yaml': 'needs: { Secret/default/login: true }' };
+  const password = (name: string, key = 'password'): string =>
+    `{ name: ${name}, valueFrom: { secretKeyRef: { name: login, key: ${key} } } }`;
+  const server = `env: [{ name: POSTGRES_USER, value: notes }, ${password('POSTGRES_PASSWORD')}]`;
+  const database = [flowWorkload('db', { image: 'postgres:16', container: server }), flowService('db', 'db', 'ports: [{ port: 5432 }]')];
+  const variables = (user: string, key: string): string =>
+    `env: [{ name: PGHOST, value: db }, { name: PGUSER, value: ${user} }, ${password('PGPASSWORD', key)}]`;
+
+  test.each([
+    ['notes', 'password', 'The wiring holds'],
+    ['notes', 'pasword', 'Open questions'],
+    ['notes', 'password2', 'The wiring holds'],
+    ['app', 'password', 'Open questions'],
+  ] as const)('a client with the user %s and the key %s gives "%s"', async (user, key, title) => {
+    await expectTitle(title, [...database, flowWorkload('api', { image: OWN_IMAGE, container: variables(user, key) })], config);
+  });
+
+  test('a wrong user in a URL is a question too', async () => {
+    const container = `env: [${password('DB_PASSWORD')}, { name: DATABASE_URL, value: "postgres://app:$(DB_PASSWORD)@db/notes" }]`;
+    await expectTitle('Open questions', [...database, flowWorkload('api', { image: OWN_IMAGE, container })], config);
+  });
+
+  test('keys that differ in a short word are no typo', async () => {
+    const container = `env: [${password('API_KEY', 'api-key')}, ${password('APP_KEY', 'app-key')}]`;
+    await expectTitle('The wiring holds', [flowWorkload('agent', { image: OWN_IMAGE, container })], config);
+  });
+
+  test.each([
+    ['notes', 'passed'],
+    ['backup', 'not-judged'],
+  ])('a nightly backup as the user %s has the outcome %s', async (user, outcome) => {
+    const container = `{ name: main, image: "postgres:16", command: [pg_dump, notes], ${variables(user, 'password')} }`;
+    const job = `{ spec: { template: { spec: { restartPolicy: Never, containers: [${container}] } } } }`;
+    const backup = flowManifest('CronJob', 'backup', `spec: { schedule: "0 3 * * *", jobTemplate: ${job} }`);
+    expect((await reportsOf([...database, backup], config)).tried.outcome).toBe(outcome);
+  });
+});
+
+test('a Service that was copied without changing its name is a question with both lines', async () => {
+  const copy = [flowWorkload('cart', { image: OWN_IMAGE, container: PORT }), flowService('web', 'cart')].join('\n---\n');
+  const { questions } = await expectTitle('Open questions', [flowWorkload('web'), flowService('web')], { 'cart.yaml': copy });
+  expect(questions).toMatchObject([{ name: 'duplicate-object', places: [{ file: 'app.yaml' }, { file: 'cart.yaml' }] }]);
+});
+
+test('a port that the user has accepted raises no second question', async () => {
+  const service = flowService('web', 'web', 'ports: [{ port: 80, targetPort: 8000 }]');
+  const application = [flowWorkload('web', { image: OWN_IMAGE, container: PORT }), service, flowIngress('shop', 'web')];
+  await expectTitle('The wiring holds', ['# kubelab-ignore-file: port-not-declared\n' + application.join('\n---\n')]);
+});
+
+test('a made-up value is a question until the config gives it', async () => {
+  const application = [flowWorkload('web', { image: '<IMAGE-URI>orders:3', container: PORT })];
+  const { questions } = await expectTitle('Open questions', application);
+  expect(questions).toMatchObject([{ type: 'made-up-value', advice: 'Set IMAGE-URI under `variables` in .kubelab/config.yaml' }]);
+  await expectTitle('The wiring holds', application, { '.kubelab/config.yaml': 'variables: { IMAGE-URI: ghcr.io/acme/ }' });
+});
+
+describe('a volume that hides the pages of nginx', () => {
+  const site = (source: string, more = ''): readonly string[] => {
+    const { container, pod } = mounting(source, 'mountPath: /usr/share/nginx/html');
+    return [flowWorkload('web', { container, pod: `${pod}, ${more}` }), flowService('web')];
+  };
+
+  test('is a mistake if nothing fills it', () => expectTitle('Broken', site('emptyDir: {}')));
+
+  test('is a question if it is a new disk', () =>
+    expectTitle('Open questions', [...site('persistentVolumeClaim: { claimName: pages }'), flowClaim('pages')]));
+
+  test("is neither if code that wasn't run may fill it", () => {
+    const builder = `initContainers: [{ name: build, image: "${OWN_IMAGE}", volumeMounts: [{ name: files, mountPath: /out }] }]`;
+    return expectTitle('The wiring holds', site('emptyDir: {}', builder));
+  });
+});
+
+describe.each(['', 'storageClassName: standard'])('PostgreSQL on the root of a claim with %j', (fields) => {
+  const { container, pod } = mounting('persistentVolumeClaim: { claimName: data }', 'mountPath: /var/lib/postgresql/data');
+  const password = 'env: [{ name: POSTGRES_PASSWORD, value: green-pear-7 }]';
+  const application = [
+    flowWorkload('db', { image: 'postgres:16', container: `${password}, ${container}`, pod }),
+    flowClaim('data', fields),
+  ];
+
+  test('is a question, because it starts on some clusters only', async () => {
+    const { questions, workloads } = await expectTitle('Open questions', application);
+    expect(questions).toMatchObject([{ type: 'predicted-failure', text: expect.stringContaining('lost+found') }]);
+    expect(workloads).toMatchObject([{ state: '1/1 ready' }]);
+  });
+
+  test('passes with the comment that the question offers, which hides no other crash', async () => {
+    const comment = (text: string): string => text.replace(/mountPath: \/var\S+ /, '\n  $&  # kubelab-ignore: image-start-fails\n  ');
+    const answered = application.map((text) => comment(text.replace('/data }', '/data  }')));
+    await expectTitle('The wiring holds', answered);
+    await expectTitle(
+      'Broken',
+      answered.map((text) => text.replace('POSTGRES_PASSWORD', 'PASSWORD')),
+    );
+  });
+});
+
+describe("the repository's own Python program", () => {
+  const repository = {
+    Dockerfile: 'FROM python:3.12-slim\nWORKDIR /app\nRUN pip install flask\nCOPY mail_worker.py .\nCMD ["python", "mail_worker.py"]',
+    'mail_worker.py': 'import flask',
+    'compose.yaml': 'services: { mail: { build: ., image: "mail:1" } }',
+  };
+  const settings = flowManifest('ConfigMap', 'settings', 'data: { LOG_LEVEL: info }');
+
+  test.each([
+    ['its own script', 'The wiring holds', { container: 'command: [python, -u, mail_worker.py]' }],
+    ['a script that the image lacks', 'Open questions', { container: 'command: [python, -u, worker.py]' }],
+    ['settings that hide its folder', 'Open questions', mounting('configMap: { name: settings }', 'mountPath: /app')],
+  ] as const)('with %s gives "%s"', async (_, title, fields) => {
+    await expectTitle(title, [settings, flowWorkload('mail', { image: 'mail:1', ...fields })], repository);
+  });
+});
+
+test('a variable PORT that disagrees with the probe and the Service is a question', () => {
+  const container = `${PORT}, readinessProbe: { tcpSocket: { port: 80 } }, env: [{ name: PORT, value: "8080" }]`;
+  return expectTitle('Open questions', [flowWorkload('web', { image: OWN_IMAGE, container }), flowService('web')]);
+});
+
+describe("the repository's own Node.js server", () => {
+  const repository = (packages: string, code: string): Files => ({
+    Dockerfile: `FROM node:22-alpine\nWORKDIR /app\nCOPY server.js .\n${packages}\nEXPOSE 3000\nCMD ["node", "server.js"]`,
+    'server.js': code,
+    'compose.yaml': `services:
+  api:
+    build: .
+    image: tally:1
+    environment: { TOKEN: abc, DEBUG: "1" }`,
+  });
+  const api = (fields: string): readonly string[] => [
+    flowWorkload('api', { image: 'tally:1', container: `ports: [{ containerPort: 3000 }], ${fields}` }),
+  ];
+  const token = 'env: [{ name: TOKEN, value: abc }]';
+  const plain = repository(
+    '',
+    `if (!process.env.TOKEN) { console.error('TOKEN is missing'); process.exit(1); }
+require('http').createServer((q, s) => s.end('ok')).listen(3000);`,
+  );
+  const express = repository(
+    'RUN npm install express',
+    `const token = process.env.TOKEN;
+if (process.env.DEBUG) console.log('starting');
+require('express')().get('/healthz', (q, s) => s.send(token)).listen(3000);`,
+  );
+
+  test('crashes without its variable, if kubelab can run it', async () => {
+    const { causes } = await expectTitle('Open questions', api(''), plain);
+    expect(causes[0]?.text).toContain('TOKEN is missing');
+  });
+
+  test('passes with its variable, but the image must still be pushed', async () => {
+    const { tried } = await reportsOf(api(token), plain);
+    expect(tried).toMatchObject({ outcome: 'passed', needs: [{ name: 'tally:1', caveat: expect.stringContaining('pushed') }] });
+  });
+
+  test('is compared with its source code and the compose file, if it has packages', async () => {
+    const { questions } = await expectTitle('Open questions', api('readinessProbe: { httpGet: { path: /health, port: 3000 } }'), express);
+    expect(questions.map(({ text }) => text)).toEqual([
+      'Deployment api may fail: the probe asks for /health, but the code that Dockerfile copies has /healthz.',
+      "Deployment api may fail: its code reads TOKEN, which compose.yaml:5 sets but container main doesn't.",
+    ]);
+    await expectTitle('The wiring holds', api(`${token}, readinessProbe: { httpGet: { path: /healthz, port: 3000 } }`), express);
+  });
+});

@@ -1,0 +1,38 @@
+// Separates an edit from its rollout. A workload without a preStop hook loses requests whenever its pods are replaced, whatever the reason.
+import { counted, listed } from '../../../base/text/phrases.ts';
+import { safe } from '../../../base/text/repair-harm.ts';
+import { titleOf } from '../../../manifests/application/object-names.ts';
+import { workloadOf } from '../../../manifests/application/workload.ts';
+import { periodText } from '../../../pictures/inside/amounts.ts';
+import type { LaneSubject } from '../subject.ts';
+import type { RunDifference } from './differences.ts';
+import type { ReadingPair } from './readings.ts';
+
+/** Two rollouts of the same pods differ by chance, so an edit must lose clearly more. */
+const MARGIN = 1.5;
+
+/** Undefined if no plain rollout was run for this measure. Otherwise `rollout` means that the edit is not to blame for the loss. */
+export function blameFor({ measure, after }: RunDifference, readings: readonly ReadingPair[]): 'edit' | 'rollout' | undefined {
+  const plain = readings.flatMap(([, { ofPlainRollout }]) => ofPlainRollout?.[measure.id] ?? []);
+  if (plain.length === 0 || after.every((value) => value === 0)) return undefined;
+  const worst = Math.max(...plain);
+  return worst === 0 || Math.min(...after) > worst * MARGIN + (measure.least ?? 1) ? 'edit' : 'rollout';
+}
+
+/** Sentences about the losses for which only the rollout is to blame, or ''. */
+export function rolloutText(differences: readonly RunDifference[], subject: LaneSubject | undefined): string {
+  const lossIn = (id: string): number => differences.find(({ measure, isOfRollout }) => isOfRollout && measure.id === id)?.after[0] ?? 0;
+  const failed = lossIn('failed');
+  const downtime = lossIn('downtime');
+  if (subject === undefined || failed + downtime === 0) return '';
+  const loss = failed > 0 ? `${counted(failed, 'request')} failed` : `No pod was ready for ${periodText(downtime)}`;
+  const fact = `${loss} while pods were replaced, as in any rollout of ${titleOf(subject.object)}.`;
+  const containers = workloadOf(subject.object)?.spec.containers ?? [];
+  const lacking = [
+    ...(containers.some(({ readinessProbe }) => readinessProbe) ? [] : ['a readiness probe']),
+    ...(containers.some(({ lifecycle }) => lifecycle?.preStop) ? [] : ['a short preStop sleep']),
+  ];
+  if (downtime > 0 || lacking.length === 0) return fact;
+  const advice = safe(`To prevent that in later rollouts, add ${listed(lacking)}`);
+  return `${fact} ${advice.text}.`;
+}
